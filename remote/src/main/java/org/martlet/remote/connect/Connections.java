@@ -20,7 +20,7 @@ import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.wire.Transport;
 
 /// The kept connections to all remotes, apart from those between the cluster's servers. Remotes
-/// share a pool only if they trust the same authorities.
+/// share a pool only if they have the same URL and authorities, so a dead one blocks no other.
 ///
 /// - Threads: any.
 public final class Connections implements AutoCloseable {
@@ -34,12 +34,14 @@ public final class Connections implements AutoCloseable {
 
   private final EventLoops loops;
   private final Timeouts timeouts;
-  private final Cache<Optional<String>, HttpClient> clients =
+  private final Cache<Pool, HttpClient> clients =
       CacheBuilder.newBuilder()
           .maximumSize(256)
-          .<Optional<String>, HttpClient>removalListener(
+          .<Pool, HttpClient>removalListener(
               gone -> Objects.requireNonNull(gone.getValue()).close())
           .build();
+
+  private record Pool(String url, Optional<String> ca) {}
 
   public Connections(EventLoops loops, Timeouts timeouts) {
     this.loops = loops;
@@ -57,7 +59,7 @@ public final class Connections implements AutoCloseable {
   private HttpClient client(RemoteAccess access) throws HttpFault {
     try {
       return clients.get(
-          access.ca(),
+          new Pool(access.url(), access.ca()),
           () ->
               new NettyHttpClient(
                   loops,

@@ -9,11 +9,13 @@ import org.martlet.remote.RemoteKind;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.s3.S3Source;
+import org.martlet.remote.s3.S3Writes;
 import org.martlet.remote.swift.SwiftSource;
+import org.martlet.remote.wire.DestinationHttp;
 import org.martlet.remote.wire.SourceHttp;
 import org.martlet.remote.wire.Transport;
 
-/// Makes sources of remotes.
+/// Opens remotes.
 ///
 /// - Threads: any.
 ///
@@ -36,6 +38,16 @@ public record Connector(
     return remote.kind() == RemoteKind.SWIFT
         ? new SwiftSource(remote, http, clock)
         : new S3Source(remote, http, clock);
+  }
+
+  /// The same with the means to change the store.
+  public WritableRemote openForWriting(Remote remote) {
+    DestinationHttp http = new DestinationHttp(transports.apply(remote.access()));
+    return new WritableRemote(
+        remote,
+        open(remote),
+        http,
+        remote.access().accessKey().map(key -> new S3Writes(remote, http, clock)));
   }
 
   private SourceHttp http(RemoteAccess access) {

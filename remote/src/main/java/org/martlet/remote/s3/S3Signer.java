@@ -1,5 +1,8 @@
 package org.martlet.remote.s3;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -38,7 +41,9 @@ public final class S3Signer {
             .method(SdkHttpMethod.fromValue(method))
             .uri(url)
             .encodedPath(url.getRawPath());
-    headers.forEach(request::appendHeader);
+    // The SDK signs text as UTF-8, and a value has one char for each byte.
+    headers.forEach(
+        (name, value) -> request.appendHeader(name, new String(value.getBytes(ISO_8859_1), UTF_8)));
     var signing =
         SignRequest.builder(key)
             .request(request.build())
@@ -53,7 +58,10 @@ public final class S3Signer {
     signer
         .sign(signing.build())
         .request()
-        .forEachHeader((name, values) -> values.forEach(value -> signed.add(name, value)));
+        .forEachHeader(
+            (name, values) ->
+                values.forEach(
+                    value -> signed.add(name, new String(value.getBytes(UTF_8), ISO_8859_1))));
     return signed;
   }
 }

@@ -1,6 +1,6 @@
 package org.martlet.remote.wire;
 
-/// The only requests that can be sent to a store.
+/// The only requests that can be sent to a source.
 public enum Read {
   HEAD("HEAD", 0),
   /// A GET whose body the caller streams.

@@ -78,14 +78,7 @@ public final class SourceHttp {
   private Reply repeat(Read read, URI server, Supplier<Request> requests) throws SourceFault {
     for (int attempt = 1; ; attempt++) {
       Request request = requests.get();
-      request.headers().set("User-Agent", "martlet").set("Accept-Encoding", "identity");
-      String about =
-          request.method()
-              + " "
-              + server.getScheme()
-              + "://"
-              + server.getRawAuthority()
-              + request.target();
+      String about = prepare(server, request);
       long millis = BACKOFF.pause(attempt - 1).toMillis();
       try {
         Reply reply = receive(read, about, transport.send(server, request));
@@ -97,17 +90,34 @@ public final class SourceHttp {
           return reply;
         }
       } catch (HttpFault e) {
-        Optional<String> tls = tlsProblem(e);
+
         boolean passes =
-            tls.isEmpty()
+            tlsProblem(e).isEmpty()
                 && (e.kind() == HttpFault.Kind.CONNECT || e.kind() == HttpFault.Kind.CLOSED);
         if (attempt == ATTEMPTS || !passes) {
-          throw new SourceFault(
-              SourceFault.Kind.UNAVAILABLE, about + " failed: " + tls.orElse(e.getMessage()), e);
+          throw failed(about, e);
         }
       }
       pause(millis + ThreadLocalRandom.current().nextLong(millis / 4));
     }
+  }
+
+  /// Adds the usual headers, and describes the request for messages.
+  static String prepare(URI server, Request request) {
+    request.headers().set("User-Agent", "martlet").set("Accept-Encoding", "identity");
+    return request.method()
+        + " "
+        + server.getScheme()
+        + "://"
+        + server.getRawAuthority()
+        + request.target();
+  }
+
+  static SourceFault failed(String about, HttpFault fault) {
+    return new SourceFault(
+        SourceFault.Kind.UNAVAILABLE,
+        about + " failed: " + tlsProblem(fault).orElse(fault.getMessage()),
+        fault);
   }
 
   private static Optional<String> tlsProblem(HttpFault fault) {
@@ -134,7 +144,7 @@ public final class SourceHttp {
     return until - HttpDate.parse(reply.header("Date").orElse("")).orElse(until);
   }
 
-  private static Reply receive(Read read, String about, Response response) throws HttpFault {
+  static Reply receive(Read read, String about, Response response) throws HttpFault {
     if (read == Read.STREAM && response.isSuccess()) {
       return new Reply(about, response.status(), response.headers(), new byte[0], response.body());
     }

@@ -2,6 +2,7 @@ package org.martlet.remote.wire;
 
 import java.net.URI;
 import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
@@ -21,12 +22,17 @@ public interface Transport {
       int usual = plain ? 80 : 443;
       String host = server.getHost().replace("[", "").replace("]", "");
       request.headers().setIfAbsent("Host", server.getRawAuthority());
+      Endpoint to = new Endpoint(host, server.getPort() < 0 ? usual : server.getPort(), plain);
+      // A long body waits for consent, or a refusal could be lost with the connection.
+      boolean waits = request.body().length() > Body.LONG_CHUNK;
       HttpClient.Call call =
-          client.send(
-              new Endpoint(host, server.getPort() < 0 ? usual : server.getPort(), plain),
-              request,
-              timeouts);
+          waits ? client.open(to, request, timeouts) : client.send(to, request, timeouts);
       try {
+        if (waits
+            && call instanceof HttpClient.Upload upload
+            && BlockingHandlers.await(upload.consent())) {
+          upload.proceed();
+        }
         return BlockingHandlers.await(call.response());
       } catch (HttpFault e) {
         call.abort();

@@ -1,5 +1,5 @@
-/// What the readers of S3 and Swift share: requests that only read and are repeated, and the checks
-/// of responses and pages. A source is trusted with its data, but not with memory or time.
+/// What the clients of S3 and Swift share: reads that are repeated, writes that are not, and the
+/// checks of responses and pages. A source is trusted with its data, but not with memory or time.
 @NullMarked
 package org.martlet.remote.wire;
 

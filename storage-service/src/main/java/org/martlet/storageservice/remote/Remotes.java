@@ -15,6 +15,7 @@ import org.martlet.remote.RemoteKind;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.connect.Connector;
+import org.martlet.remote.connect.WritableRemote;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.seal.SealingKeys;
@@ -40,7 +41,7 @@ public final class Remotes {
   private final Cache<String, CachedLookup<Optional<Opened>>> opened =
       CacheBuilder.newBuilder().maximumSize(256).build();
 
-  private record Opened(StoredRemote stored, Source source) {}
+  private record Opened(StoredRemote stored, WritableRemote remote) {}
 
   /// A remote without its secret.
   ///
@@ -142,6 +143,11 @@ public final class Remotes {
   ///
   /// @throws SourceFault never one that says that something is missing there
   public Source source(String name) throws SourceFault {
+    return writable(name).source();
+  }
+
+  /// The same for a mirror, which may also write.
+  public WritableRemote writable(String name) throws SourceFault {
     var lookup = opened.asMap().computeIfAbsent(name, absent -> new CachedLookup<>(rules));
     var seen = lookup.known();
     Optional<Opened> found =
@@ -157,7 +163,7 @@ public final class Remotes {
             next.failure());
       }
     }
-    return found.orElseThrow(() -> unusable(name)).source;
+    return found.orElseThrow(() -> unusable(name)).remote;
   }
 
   private Optional<Opened> load(String name, Optional<Opened> before) throws InterruptedException {
@@ -172,7 +178,9 @@ public final class Remotes {
                         () ->
                             stored
                                 .open(name, keys)
-                                .map(remote -> new Opened(stored, connector.open(remote)))));
+                                .map(
+                                    remote ->
+                                        new Opened(stored, connector.openForWriting(remote)))));
   }
 
   private Optional<StoredRemote> existing(String name) throws InterruptedException {
