@@ -2,16 +2,10 @@ package org.martlet.jobs;
 
 import com.google.common.collect.Comparators;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
-import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// A proxy's part in all jobs of one kind. It goes round their records, and takes a turn at each
 /// job that no other proxy has, or whose record stands still. So it works on one job at a time.
@@ -22,38 +16,25 @@ final class Worker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-  /// Between two rounds that found nothing to do.
-  private static final int REST_BEATS = 5;
-
-  /// After so long, other jobs get their turn.
-  private static final int TURN_BEATS = 15;
-
   /// A job with failures rests so long, and at least as long as so many of its passes take.
   private static final int RETRY_BEATS = 1800;
 
   private static final int RETRY_PASSES = 30;
-  private static final int RECORDS_PER_BEAT = 50;
 
-  /// Lists the records of the jobs, page by page. A page is empty only after the last one.
-  interface Records {
-    List<JobStore> after(String name) throws InterruptedException;
-  }
-
-  private final Records records;
+  private final Rounds.Records<JobStore> records;
   private final Passes.Tools tools;
   private final Runner runner;
 
-  private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
-  private final Thread thread;
+  private final Rounds<JobStore> rounds;
   private volatile DoubleSupplier share = () -> 1;
-  private volatile boolean isClosed;
   private volatile boolean isWorking;
 
-  Worker(Records records, Passes.Tools tools) {
+  Worker(Rounds.Records<JobStore> records, Passes.Tools tools) {
     this.runner = new Runner(tools.clock(), tools.beat());
     this.records = records;
     this.tools = tools;
-    this.thread = Thread.ofVirtual().name(tools.task().name()).unstarted(this::serve);
+    this.rounds =
+        new Rounds<>(tools.task().name(), tools.beat(), records, JobStore::name, this::visit);
   }
 
   /// It rests first, so that the storage servers can start.
@@ -61,12 +42,12 @@ final class Worker implements AutoCloseable {
   /// @param beside the share of a job's rates that clients leave
   void start(DoubleSupplier beside) {
     share = beside;
-    thread.start();
+    rounds.start();
   }
 
   /// Ends the present or the next rest.
   void wake() {
-    calls.offer(true);
+    rounds.wake();
   }
 
   boolean isIdle() {
@@ -77,36 +58,10 @@ final class Worker implements AutoCloseable {
     return tools.beat().multipliedBy(count);
   }
 
-  private void serve() {
-    try {
-      while (!isClosed) {
-        calls.poll(beats(REST_BEATS).toNanos(), TimeUnit.NANOSECONDS);
-        try {
-          goRound();
-        } catch (RuntimeException e) {
-          log("cannot list the jobs", e);
-        }
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void goRound() throws InterruptedException {
-    for (List<JobStore> page = records.after("");
-        !page.isEmpty() && !isClosed;
-        page = records.after(page.getLast().name())) {
-      for (JobStore store : page) {
-        try {
-          Optional<Job> job = store.read();
-          if (job.isPresent() && isFree(store, job.get())) {
-            take(store, job.get());
-          }
-        } catch (RuntimeException e) {
-          log("cannot take the job " + store.name(), e);
-        }
-        Thread.sleep(tools.beat().dividedBy(RECORDS_PER_BEAT));
-      }
+  private void visit(JobStore store) throws InterruptedException {
+    Optional<Job> job = store.read();
+    if (job.isPresent() && isFree(store, job.get())) {
+      take(store, job.get());
     }
   }
 
@@ -176,26 +131,19 @@ final class Worker implements AutoCloseable {
 
     @Override
     public void lasted(int beats) throws InterruptedException {
-      if (isClosed) {
+      if (rounds.isClosed()) {
         throw new InterruptedException();
       }
       passes.spent(tools.beat());
-      if (beats % TURN_BEATS == 0 && records.after("").size() > 1) {
+      if (beats % Rounds.TURN_BEATS == 0 && records.after("").size() > 1) {
         passes.endTurn();
       }
     }
   }
 
-  private void log(String what, RuntimeException problem) {
-    LOG.atLevel(problem instanceof Failure || isClosed ? Level.DEBUG : Level.ERROR)
-        .setCause(problem)
-        .log("{}: {}", tools.task().name(), what);
-  }
-
   /// Gives up the work. The job stays, for another proxy or the next start.
   @Override
   public void close() {
-    isClosed = true;
-    thread.interrupt();
+    rounds.close();
   }
 }
