@@ -62,6 +62,12 @@ public final class Containers {
     return store.openVersions(id, query, after);
   }
 
+  /// The same with tombstones and choices, in the order of their keys. Must be closed.
+  public ListingReader<ListingRow> allRows(
+      ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
+    return store.openAll(id, query, after);
+  }
+
   /// The names that have any row, from the query's marker on. Must be closed.
   public ListingReader<KnownName> knownNames(ListingId id, ListingQuery query, boolean withFlags)
       throws ListingFault {

@@ -33,6 +33,7 @@ import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.KnownName;
+import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.common.runtime.Buckets;
@@ -363,6 +364,11 @@ public final class ListingStore implements AutoCloseable {
       ListingId id, ListingQuery query, Optional<Timestamp> after) throws ListingFault {
     return open(
         id, (info, totals) -> new VersionScan(id, query.orPolicy(info.policy()), after, totals));
+  }
+
+  ListingReader<ListingRow> openAll(ListingId id, ListingQuery query, Optional<Timestamp> after)
+      throws ListingFault {
+    return open(id, (info, totals) -> new AllRowsScan(id, query.orPolicy(info.policy()), after));
   }
 
   ListingReader<KnownName> openKnown(ListingId id, ListingQuery query, boolean withFlags)

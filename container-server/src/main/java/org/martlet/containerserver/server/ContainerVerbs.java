@@ -21,6 +21,7 @@ import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.Reserves;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.UpdateBatch;
@@ -244,6 +245,13 @@ final class ContainerVerbs implements Verbs {
       return listings.of(
           containers(call).knownNames(id, query, call.query().get("versions") != null),
           ListingWriter.knownNames(),
+          state -> listed(state, policy),
+          call);
+    }
+    if (call.query().get(RowClocks.PARAMETER) != null) {
+      return listings.of(
+          containers(call).allRows(id, query, call.query().versionMarker()),
+          ListingWriter.rowClocks(),
           state -> listed(state, policy),
           call);
     }

@@ -15,6 +15,7 @@ import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.ContainerStat.Usage;
 import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.containerserver.listing.Listed;
@@ -129,8 +130,22 @@ final class ListingWriter<R> {
               case Listed.Item<KnownName> item -> item.row();
               case Listed.Subdirectory<KnownName> directory -> KnownName.of(directory.name());
             };
+    return records(KnownName.TYPE, view);
+  }
+
+  static ListingWriter<ListingRow> rowClocks() {
+    return records(
+        RowClocks.TYPE,
+        entry -> {
+          ListingRow row = ((Listed.Item<ListingRow>) entry).row();
+          return RowClocks.of(row, ListedSize.of(row).bytes());
+        });
+  }
+
+  private static <R> ListingWriter<R> records(
+      String type, Function<Listed<R>, ? extends Record> view) {
     return new ListingWriter<>(
-        KnownName.TYPE,
+        type,
         "[",
         page ->
             page.stream()

@@ -15,6 +15,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingPager;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -175,6 +176,20 @@ public final class Containers {
   public Listing versionRows(Caller caller, ObjectPath path, ListingPart part, String after)
       throws InterruptedException {
     return versions(caller, path, part, after, Headers.of(BackendHeaders.ROW_FORM, S3Rows.TYPE));
+  }
+
+  /// Up to 1,000 rows that are stored here, with tombstones and choices. Those up to
+  /// [ContainerInfo#life] are left of an earlier container.
+  ///
+  /// @param part only its limit, markers and prefix count
+  /// @param after the [RowClocks#version] of the last row before; empty to skip the name of the
+  ///     marker
+  public List<RowClocks> allRows(Caller caller, ObjectPath path, ListingPart part, String after)
+      throws InterruptedException {
+    String query =
+        part.query() + ListingPager.versionsAfter(after) + "&" + RowClocks.PARAMETER + "=true";
+    Effect effect = Effect.listing(Action.LIST_BUCKET_VERSIONS, path, part);
+    return read(caller, effect, "GET", query, new Headers(), false).clocks();
   }
 
   private Listing versions(

@@ -9,8 +9,10 @@ import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.json.Json;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.S3Rows;
 import tools.jackson.core.JacksonException;
@@ -37,6 +39,21 @@ public record Listing(Headers facts, Body rows) {
       return ListedRows.page(rows, maxBytes);
     } catch (HttpFault | JacksonException e) {
       throw new Failure(Failure.Kind.UNAVAILABLE);
+    }
+  }
+
+  List<RowClocks> clocks() {
+    if (!RowClocks.TYPE.equals(facts.get("Content-Type"))) {
+      rows.close();
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE,
+          "A storage server is too old to list deleted rows. Try again after its upgrade.");
+    }
+    try {
+      return List.of(
+          Json.MAPPER.readValue(new BlockingBody(rows).readAll(MAX_PAGE), RowClocks[].class));
+    } catch (HttpFault | JacksonException e) {
+      throw new Failure(Failure.Kind.UNAVAILABLE, "A listing broke off. Try again.");
     }
   }
 
