@@ -124,6 +124,9 @@ public final class Attributes {
   /// The MD5 of the date, size and ETag with which the source listed an imported version `null`.
   public static final String FOREIGN_ETAG = SYSTEM + "Foreign-Etag";
 
+  /// Marks a version that a mirror has brought: see [org.martlet.common.mirror.Replica].
+  public static final String REPLICA = SYSTEM + "Replica";
+
   /// What a POST and a copy do with an attribute.
   public enum Kind {
     /// A POST replaces it. A copy takes it, unless the client replaces the metadata.

@@ -31,6 +31,18 @@ public final class ListingAttributes {
   /// The state and the source of a bucket's import.
   public static final String IMPORT = CONTAINER + "Import";
 
+  /// The beginning of the names of a bucket's mirrors.
+  public static final String MIRROR = CONTAINER + "Mirror-";
+
+  /// The mirrors that send to a bucket: the beginning of their names.
+  public static final String INFLOW = CONTAINER + "Inflow-";
+
+  /// The name by which the other ends of its mirrors know a bucket.
+  public static final String BUCKET_ID = CONTAINER + "Bucket-Id";
+
+  /// Set if the mirrors that send to a bucket may remove its versions, and weaken their locks.
+  public static final String ACCEPTS_REMOVALS = CONTAINER + "Accepts-Removals";
+
   /// The value of `BucketKeyEnabled`, then the blocked encryption types, separated by spaces.
   public static final String ENCRYPTION = CONTAINER + "Encryption";
 

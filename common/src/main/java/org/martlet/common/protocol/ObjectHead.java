@@ -252,9 +252,9 @@ public final class ObjectHead {
         && formEtag().equals(other.formEtag());
   }
 
-  /// Whether nothing was written to the object between the two heads, also no register.
+  /// Whether nothing was written to the object between the two heads, also no register of clients.
   public boolean hasSameClocks(ObjectHead other) {
-    for (Register kind : Register.values()) {
+    for (Register kind : Register.OF_CLIENTS) {
       if (!registerClock(kind).equals(other.registerClock(kind))) {
         return false;
       }

@@ -14,7 +14,22 @@ public enum Register {
   /// `<until, 12 digits of seconds> COMPLIANCE`, or `GOVERNANCE`.
   RETENTION("Retention", BackendHeaders.RETENTION_TIMESTAMP),
   /// `ON`.
-  LEGAL_HOLD("Legal-Hold", BackendHeaders.LEGAL_HOLD_TIMESTAMP);
+  LEGAL_HOLD("Legal-Hold", BackendHeaders.LEGAL_HOLD_TIMESTAMP),
+  /// The clock that a replicated retention has where it was decided.
+  RETENTION_ORIGIN("Retention-Origin"),
+  /// The same for a legal hold.
+  LEGAL_HOLD_ORIGIN("Legal-Hold-Origin"),
+  /// What the mirror in the bucket's first slot has sent.
+  SENT_0("Sent-0"),
+  SENT_1("Sent-1"),
+  SENT_2("Sent-2"),
+  SENT_3("Sent-3");
+
+  /// Those that clients set. The others are notes of mirrors.
+  public static final List<Register> OF_CLIENTS = List.of(TAGS, ACL, RETENTION, LEGAL_HOLD);
+
+  /// By the slots of mirrors.
+  public static final List<Register> SENT = List.of(SENT_0, SENT_1, SENT_2, SENT_3);
 
   /// The longest value, in UTF-8. It is part of the disk format: devices read no longer one.
   public static final int MAX_BYTES = 12 * 1024;
@@ -24,6 +39,10 @@ public enum Register {
 
   private final String header;
   private final String clockHeader;
+
+  Register(String name) {
+    this(name, "X-Backend-" + name + "-Timestamp");
+  }
 
   Register(String name, String clockHeader) {
     this.header = BackendHeaders.REGISTER_PREFIX + name;
@@ -58,12 +77,14 @@ public enum Register {
     return this == RETENTION || this == LEGAL_HOLD;
   }
 
-  boolean takes(String value) {
+  /// Whether it can have this value.
+  public boolean takes(String value) {
     return value.isEmpty()
         || switch (this) {
           case RETENTION -> UNTIL.matcher(value).matches();
           case LEGAL_HOLD -> value.equals("ON");
-          case TAGS, ACL -> value.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
+          case TAGS, ACL, RETENTION_ORIGIN, LEGAL_HOLD_ORIGIN, SENT_0, SENT_1, SENT_2, SENT_3 ->
+              value.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
         };
   }
 }

@@ -43,6 +43,12 @@ public final class Registers {
   /// decision.
   public static final int DECISION = 6;
 
+  public static final int RETENTION_ORIGIN = 7;
+  public static final int LEGAL_HOLD_ORIGIN = 8;
+
+  /// The first of four, one for each mirror of the bucket.
+  public static final int FIRST_SENT = 9;
+
   public static final Registers NONE = new Registers(new TreeMap<>());
 
   /// The most registers of a body.

@@ -35,7 +35,8 @@ public record ContainerInfo(
     long bytes,
     SortedMap<String, String> headers,
     BucketRules rules,
-    Timestamp life) {
+    Timestamp life,
+    BucketMirrors mirrors) {
 
   /// The word for a container without ACLs.
   public static final String NO_ACLS = "BucketOwnerEnforced";
@@ -45,7 +46,15 @@ public record ContainerInfo(
 
   public ContainerInfo(
       boolean exists, int policy, long objects, long bytes, SortedMap<String, String> headers) {
-    this(exists, policy, objects, bytes, headers, BucketRules.of(headers), Timestamp.ZERO);
+    this(
+        exists,
+        policy,
+        objects,
+        bytes,
+        headers,
+        BucketRules.of(headers),
+        Timestamp.ZERO,
+        BucketMirrors.of(headers));
   }
 
   /// Stands for a container that does not exist.
@@ -55,7 +64,8 @@ public record ContainerInfo(
 
   /// The same if servers remember its deletion.
   static ContainerInfo deleted(Timestamp at) {
-    return new ContainerInfo(false, 0, 0, 0, MISSING.headers, MISSING.rules, at);
+    return new ContainerInfo(
+        false, 0, 0, 0, MISSING.headers, MISSING.rules, at, BucketMirrors.NONE);
   }
 
   /// Reads the answer of a container server to HEAD.
@@ -76,7 +86,8 @@ public record ContainerInfo(
         number(answer, "X-Container-Bytes-Used"),
         headers,
         BucketRules.of(headers),
-        new ListingHead(204, answer).deleted());
+        new ListingHead(204, answer).deleted(),
+        BucketMirrors.of(headers));
   }
 
   /// The index of the storage policy for bodies without a storage class. It differs from [#policy]
@@ -124,21 +135,21 @@ public record ContainerInfo(
             .filter(element -> !element.isEmpty())
             .collect(Collectors.joining(","));
     changed.put("x-container-read", all);
-    return new ContainerInfo(exists, policy, objects, bytes, changed, rules, life);
+    return new ContainerInfo(exists, policy, objects, bytes, changed, rules, life, mirrors);
   }
 
   /// The same facts for an object with these tags, which policies may compare.
   public ContainerInfo forObject(Tags tags) {
     return !tags.values().equals(rules.tags())
         ? new ContainerInfo(
-            exists, policy, objects, bytes, headers, rules.withTags(tags.values()), life)
+            exists, policy, objects, bytes, headers, rules.withTags(tags.values()), life, mirrors)
         : this;
   }
 
   /// The same container with more usage.
   public ContainerInfo plus(long moreObjects, long moreBytes) {
     return new ContainerInfo(
-        exists, policy, objects + moreObjects, bytes + moreBytes, headers, rules, life);
+        exists, policy, objects + moreObjects, bytes + moreBytes, headers, rules, life, mirrors);
   }
 
   /// The same container as if it had no bucket policy.
@@ -149,7 +160,7 @@ public record ContainerInfo(
   /// The same container as if it had another bucket policy.
   public ContainerInfo withBucketPolicy(Optional<BucketPolicy> other) {
     BucketRules others = new BucketRules(other, rules.block());
-    return new ContainerInfo(exists, policy, objects, bytes, headers, others, life);
+    return new ContainerInfo(exists, policy, objects, bytes, headers, others, life, mirrors);
   }
 
   /// Whether neither the container nor its objects can have ACLs. Those that objects had before do

@@ -111,6 +111,13 @@ public final class Containers {
     }
   }
 
+  /// When a container was created. It checks no right.
+  public Timestamp creation(Caller caller, ObjectPath bucket) throws InterruptedException {
+    var head = read(new FollowUp(caller), bucket, Optional.empty(), true);
+    head.rows().close();
+    return Timestamp.parse(head.facts().getOr(BackendHeaders.STATUS_CHANGED_AT, "0"));
+  }
+
   /// The facts about a container that a majority confirms, whatever its storage policy allows.
   ContainerInfo confirmed(ObjectPath container) throws InterruptedException {
     Settings found = servers.settings(container, false);

@@ -2,7 +2,6 @@ package org.martlet.storageservice.copy;
 
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -66,7 +65,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
     if (head.isLive()) {
       boolean isTouched =
           head.stored().isAfter(clock)
-              || Stream.of(Register.values())
+              || Register.OF_CLIENTS.stream()
                   .anyMatch(kind -> RegisterCopy.isSetByClient(head, kind));
       return new Held(Held.Kind.BODY, clock, isTouched, origin(head), head.madeCurrent());
     }

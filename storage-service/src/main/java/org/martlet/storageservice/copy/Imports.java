@@ -10,7 +10,6 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
@@ -19,7 +18,6 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.policy.Action;
@@ -87,7 +85,7 @@ public final class Imports {
           : store(caller, bucket, open.in(state));
     }
     mustBeUpgraded();
-    Timestamp floor = known.isPresent() ? known.get().floor() : creation(caller, bucket);
+    Timestamp floor = known.isPresent() ? known.get().floor() : containers.creation(caller, bucket);
     boolean lockable =
         known.map(BucketImport::lockable).orElse(ObjectLockConfiguration.of(container).isPresent());
     var record =
@@ -160,12 +158,6 @@ public final class Imports {
   private ContainerInfo allowed(Caller caller, ObjectPath bucket) {
     return ObjectAccess.allowed(
         caller, List.of(Effect.of(Action.REPLICATE_OBJECT, bucket)), containers.known(bucket));
-  }
-
-  private Timestamp creation(Caller caller, ObjectPath bucket) throws InterruptedException {
-    var head = containers.read(new FollowUp(caller), bucket, Optional.empty(), true);
-    head.rows().close();
-    return Timestamp.parse(head.facts().getOr(BackendHeaders.STATUS_CHANGED_AT, "0"));
   }
 
   private BucketImport store(Caller caller, ObjectPath bucket, BucketImport record)

@@ -45,7 +45,7 @@ record RegisterCopy(ClusterName local, Placed placed) {
     }
     SourceVersion version = local.source().describe(placed.version().in(local.of().bucket()));
     Headers there = local.translate(version, local.source().acl(version));
-    for (Register kind : Register.values()) {
+    for (Register kind : Register.OF_CLIENTS) {
       if (!isSetByClient(here, kind) && replaces(kind, there, here.attributes())) {
         due.put(kind, there.getOr(kind.header(), ""));
       }
@@ -68,6 +68,7 @@ record RegisterCopy(ClusterName local, Placed placed) {
               .equals(ObjectAcls.in(here).filter(PublicAcl::isOpen));
       case LEGAL_HOLD -> there.contains(kind.header()) && here.getOr(kind.header(), "").isEmpty();
       case RETENTION -> retainsMore(there, here);
+      default -> false;
     };
   }
 

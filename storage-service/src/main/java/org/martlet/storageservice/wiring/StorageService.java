@@ -2,7 +2,9 @@ package org.martlet.storageservice.wiring;
 
 import com.google.common.base.Ticker;
 import java.security.SecureRandom;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +26,7 @@ import org.martlet.clusterclient.fragment.FragmentTools;
 import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
+import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.remote.connect.Connections;
@@ -50,6 +53,10 @@ import org.martlet.storageservice.copy.StoredForeignIds;
 import org.martlet.storageservice.hashes.OpenedPages;
 import org.martlet.storageservice.keystore.KeyMeters;
 import org.martlet.storageservice.keystore.KeyServices;
+import org.martlet.storageservice.mirror.Destination;
+import org.martlet.storageservice.mirror.Inflows;
+import org.martlet.storageservice.mirror.Mirroring;
+import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
@@ -219,6 +226,22 @@ public record StorageService(
         own.in(Pins.ACCOUNT, ImportHold.CONTAINER),
         storage.formats(),
         attachments::mayHaveAcls);
+  }
+
+  /// The records of the buckets' mirrors.
+  public Mirrors mirrors() {
+    return new Mirrors(mirroring(), own.in(Mirrors.ACCOUNT, Mirrors.CONTAINER), new SecureRandom());
+  }
+
+  /// The records of the mirrors that send to this cluster.
+  public Inflows inflows() {
+    return new Inflows(containers);
+  }
+
+  /// Sends versions to the destinations of mirrors.
+  public Mirroring mirroring() {
+    Map<MirrorTarget.Kind, Destination> destinations = new EnumMap<>(MirrorTarget.Kind.class);
+    return new Mirroring(containers, destinations);
   }
 
   /// Copies objects from other stores.

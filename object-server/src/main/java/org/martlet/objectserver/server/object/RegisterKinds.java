@@ -18,6 +18,9 @@ final class RegisterKinds {
       case ACL -> Registers.ACL;
       case RETENTION -> Registers.RETENTION;
       case LEGAL_HOLD -> Registers.LEGAL_HOLD;
+      case RETENTION_ORIGIN -> Registers.RETENTION_ORIGIN;
+      case LEGAL_HOLD_ORIGIN -> Registers.LEGAL_HOLD_ORIGIN;
+      case SENT_0, SENT_1, SENT_2, SENT_3 -> Registers.FIRST_SENT + Register.SENT.indexOf(register);
     };
   }
 

@@ -1,0 +1,78 @@
+package org.martlet.common.mirror;
+
+import com.google.common.collect.Sets;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.martlet.common.lifecycle.RuleFilter;
+import org.martlet.common.model.Timestamp;
+
+/// One rule of a mirror.
+///
+/// @param priority of the enabled rules that take a version, the highest counts
+/// @param filter by prefix and tags
+/// @param storageClass at the destination; empty for its default
+/// @param kmsKey the destination's key for versions with SSE-KMS; empty for that of its account
+/// @param notes what an API needs to return the rule as it was written
+/// @param added since when the mirror has had such a rule
+public record MirrorRule(
+    String id,
+    boolean enabled,
+    int priority,
+    RuleFilter filter,
+    Set<Option> options,
+    String storageClass,
+    String kmsKey,
+    Map<String, String> notes,
+    Timestamp added) {
+  /// What travels besides new versions.
+  public enum Option {
+    /// Versions from before the rule, and imported ones.
+    EXISTING,
+    /// Delete markers, but for those of lifecycle rules.
+    MARKERS,
+    /// Removals of versions, and all that lifecycle rules do.
+    REMOVALS,
+    /// Changes of a replica, back to where it came from.
+    REPLICA_CHANGES
+  }
+
+  public MirrorRule {
+    options = Sets.immutableEnumSet(options);
+    notes = Collections.unmodifiableMap(new TreeMap<>(notes));
+  }
+
+  /// A rule for all names.
+  public static MirrorRule forAll(Option... options) {
+    var all =
+        new RuleFilter(
+            RuleFilter.Form.SINGLE,
+            Optional.empty(),
+            Map.of(),
+            OptionalLong.empty(),
+            OptionalLong.empty());
+    return new MirrorRule("all", true, 0, all, Set.of(options), "", "", Map.of(), Timestamp.ZERO);
+  }
+
+  public boolean has(Option option) {
+    return options.contains(option);
+  }
+
+  /// The earliest clock that it covers.
+  public Timestamp since() {
+    return has(Option.EXISTING) ? Timestamp.ZERO : added;
+  }
+
+  public MirrorRule addedAt(Timestamp clock) {
+    return new MirrorRule(
+        id, enabled, priority, filter, options, storageClass, kmsKey, notes, clock);
+  }
+
+  /// Whether it may take versions of this name, if they have the tags.
+  public boolean concerns(String name) {
+    return enabled && name.startsWith(filter.prefix().orElse(""));
+  }
+}
