@@ -146,7 +146,10 @@ record ImportApi(UserApi proxy, String remote) {
     told.println(
         "The report is in "
             + file
-            + (named < status.tally().problems() + status.tally().unserved()
+            + (named
+                    < status.tally().problems()
+                        + status.tally().unserved()
+                        + status.tally().leftovers()
                 ? "; it names " + Words.count(named) + " of the problems."
                 : "."));
   }
@@ -157,6 +160,12 @@ record ImportApi(UserApi proxy, String remote) {
       throw new Refused(
           409,
           "The import stays open, because the source lists objects that it does not serve. 'martlet import status %s --report FILE' has the names. If they have expired, finish with --verified."
+              .formatted(remote));
+    }
+    if (status.tally().leftovers() > 0 && status.tally().problems() == 0) {
+      throw new Refused(
+          409,
+          "The import stays open, because the source has deleted objects that are still here. 'martlet import status %s --report FILE' has the names. Delete them here, or keep them and finish with --verified."
               .formatted(remote));
     }
   }

@@ -53,6 +53,11 @@ final class ImportSheet {
         tally.unserved() == 0
             ? ""
             : count(tally.unserved(), "object") + ", listed at the source but 404 there");
+    rows.put(
+        "leftovers",
+        tally.leftovers() == 0
+            ? ""
+            : count(tally.leftovers(), "object") + ", deleted at the source but still here");
     rows.put("problems", Words.count(tally.problems()));
     Sheet sheet = new Sheet().section("Import from " + status.remote()).rows(rows);
     tally.findings().forEach(finding -> sheet.line(finding.inWords()));

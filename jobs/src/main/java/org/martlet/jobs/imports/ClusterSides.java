@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
@@ -70,6 +72,13 @@ record ClusterSides(StorageService service) implements Sides {
       }
     }
     return rows;
+  }
+
+  @Override
+  public boolean isCopy(ObjectPath bucket, String name) throws InterruptedException {
+    ObjectPath path = ObjectPath.object(bucket.account(), String.valueOf(bucket.container()), name);
+    ObjectHead head = service.copies().writes().look(caller(), path, Optional.empty());
+    return head.isLive() && ForeignClock.is(head.data());
   }
 
   @Override

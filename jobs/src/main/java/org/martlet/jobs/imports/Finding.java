@@ -13,6 +13,7 @@ import org.martlet.remote.ListedVersion;
 public record Finding(Kind kind, String bucket, String name, String version, String detail) {
   private static final int MAX_CHARS = 2048;
 
+  /// The gravest first.
   public enum Kind {
     /// It could not be listed, copied or compared.
     @JsonProperty("failed")
@@ -23,7 +24,10 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
     DIFFERENT,
     /// Swift lists it, but answers 404. It may have expired, so it counts as no problem.
     @JsonProperty("unserved")
-    UNSERVED
+    UNSERVED,
+    /// The source has deleted it since it was copied. It stays, and counts as no problem.
+    @JsonProperty("leftover")
+    LEFTOVER
   }
 
   public Finding {

@@ -42,6 +42,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   private final NameWork work;
   private final Runnable hasRoom;
   private final LocalRows before;
+  private final Leftovers leftovers;
   private final BlockingQueue<Future<Step>> steps = new ArrayBlockingQueue<>(AHEAD);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private volatile NameRange range;
@@ -54,6 +55,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     this.range = range;
     this.work = work;
     this.hasRoom = hasRoom;
+    this.leftovers = new Leftovers(work.sides(), work.throttle());
     this.before = new LocalRows(work.sides(), pageFor(range.size().objects()));
   }
 
@@ -120,8 +122,23 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     } else {
       Amount moved =
           pass.purpose() == Purpose.VERIFY ? new Amount(name.amount().objects(), 0) : name.amount();
-      add(work.throttle().start(moved, threads, () -> transfer(name)));
+      Tally gap =
+          leftoversAfter(
+              new Position(name.position().bucket(), name.previous()), Optional.of(name.name()));
+      add(work.throttle().start(moved, threads, () -> transfer(name, gap)));
     }
+  }
+
+  @Override
+  public void leaves(Position last) throws InterruptedException {
+    add(
+        CompletableFuture.completedFuture(
+            new Step(last, leftoversAfter(last, Optional.empty()), Optional.empty())));
+  }
+
+  private Tally leftoversAfter(Position previous, Optional<String> next)
+      throws InterruptedException {
+    return pass.purpose().verifies() ? leftovers.between(previous, next) : Tally.ZERO;
   }
 
   @Override
@@ -141,13 +158,14 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     }
   }
 
-  private Step transfer(SourceName name) throws InterruptedException {
+  /// @param gap what was found before this name
+  private Step transfer(SourceName name, Tally gap) throws InterruptedException {
     boolean copies = pass.purpose().copies();
     Tally tally =
         copies ? work.copy(name) : work.compare(name, pass.purpose() == Purpose.VERIFY_BYTES);
     return new Step(
         name.position(),
-        Tally.of(name.amount()).plus(tally),
+        Tally.of(name.amount()).plus(gap).plus(tally),
         Optional.of(name).filter(any -> copies && tally.problems() == 0));
   }
 

@@ -233,7 +233,8 @@ final class Shift {
 
   private static boolean isReported(Tally range, Tally all) {
     return (range.problems() > 0 && all.problems() - range.problems() < MAX_REPORTED)
-        || (range.unserved() > 0 && all.unserved() - range.unserved() < MAX_REPORTED);
+        || (range.unserved() > 0 && all.unserved() - range.unserved() < MAX_REPORTED)
+        || (range.leftovers() > 0 && all.leftovers() - range.leftovers() < MAX_REPORTED);
   }
 
   private interface Turn {

@@ -33,6 +33,9 @@ interface Sides {
   /// The versions that are stored here. None if the bucket is gone, or its key is.
   List<S3Row> rows(ObjectPath bucket, String afterName, int limit) throws InterruptedException;
 
+  /// Whether the current version of a name was imported.
+  boolean isCopy(ObjectPath bucket, String name) throws InterruptedException;
+
   Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException;
 
   Comparison compare(ObjectPath bucket, Source source, ListedVersion version, boolean bytes)

@@ -31,6 +31,9 @@ record SourceWalk(
 
     void visit(SourceName name) throws InterruptedException;
 
+    /// The source has no further name in this bucket.
+    default void leaves(Position last) throws InterruptedException {}
+
     /// The source lacks the bucket, or refuses to list it. The walk goes on with the next one.
     default void refused(Position at, SourceFault fault) throws InterruptedException {}
   }
@@ -88,6 +91,9 @@ record SourceWalk(
         if (next.isEmpty()) {
           names.flush(of.get());
         }
+      }
+      if (end.filter(last -> last.bucket().equals(start.bucket())).isEmpty()) {
+        visitor.leaves(new Position(start.bucket(), names.previous));
       }
     } catch (SourceFault fault) {
       if (fault.kind() == SourceFault.Kind.UNAVAILABLE) {

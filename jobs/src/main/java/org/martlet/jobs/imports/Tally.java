@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.storageservice.copy.Copied;
 
@@ -11,6 +12,7 @@ import org.martlet.storageservice.copy.Copied;
 ///
 /// @param changedHere how many a client has replaced, changed or removed here, which is no fault
 /// @param unserved counts the findings of that kind
+/// @param leftovers counts the findings of that kind
 /// @param problems counts all other findings
 /// @param findings the first ones, and problems before the rest
 /// @param notes sentences about what did not come along
@@ -19,12 +21,13 @@ public record Tally(
     Amount copied,
     long changedHere,
     long unserved,
+    @OrEmpty long leftovers,
     long problems,
     List<Finding> findings,
     List<String> notes) {
   static final Tally ZERO = of(Amount.ZERO);
   static final Tally CHANGED_HERE =
-      new Tally(Amount.ZERO, Amount.ZERO, 1, 0, 0, List.of(), List.of());
+      new Tally(Amount.ZERO, Amount.ZERO, 1, 0, 0, 0, List.of(), List.of());
 
   /// Of a range.
   static final int MAX_FINDINGS = 1000;
@@ -32,13 +35,20 @@ public record Tally(
   private static final int MAX_NOTES = 20;
 
   static Tally of(Amount seen) {
-    return new Tally(seen, Amount.ZERO, 0, 0, 0, List.of(), List.of());
+    return new Tally(seen, Amount.ZERO, 0, 0, 0, 0, List.of(), List.of());
   }
 
   static Tally of(Finding finding) {
-    int unserved = isUnserved(finding) ? 1 : 0;
+
     return new Tally(
-        Amount.ZERO, Amount.ZERO, 0, unserved, 1 - unserved, List.of(finding), List.of());
+        Amount.ZERO,
+        Amount.ZERO,
+        0,
+        finding.kind() == Finding.Kind.UNSERVED ? 1 : 0,
+        finding.kind() == Finding.Kind.LEFTOVER ? 1 : 0,
+        isHarmless(finding) ? 0 : 1,
+        List.of(finding),
+        List.of());
   }
 
   static Tally of(Copied copied) {
@@ -48,12 +58,14 @@ public record Tally(
         0,
         0,
         0,
+        0,
         List.of(),
         List.copyOf(copied.lost()));
   }
 
   static Tally noting(String note) {
-    return new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 0, List.of(), List.of(Finding.bounded(note)));
+    return new Tally(
+        Amount.ZERO, Amount.ZERO, 0, 0, 0, 0, List.of(), List.of(Finding.bounded(note)));
   }
 
   Tally plus(Tally other) {
@@ -62,23 +74,24 @@ public record Tally(
         copied.plus(other.copied),
         changedHere + other.changedHere,
         unserved + other.unserved,
+        leftovers + other.leftovers,
         problems + other.problems,
         findingsWith(other),
         joined(notes, other.notes, MAX_NOTES));
   }
 
   private List<Finding> findingsWith(Tally other) {
-    return unserved == 0 || other.problems == 0
+    return unserved + leftovers == 0 || other.problems + other.unserved == 0
         ? joined(findings, other.findings, MAX_FINDINGS)
         : Stream.concat(findings.stream(), other.findings.stream())
             .distinct()
-            .sorted(Comparator.comparing(Tally::isUnserved))
+            .sorted(Comparator.comparing(Finding::kind))
             .limit(MAX_FINDINGS)
             .toList();
   }
 
-  private static boolean isUnserved(Finding finding) {
-    return finding.kind() == Finding.Kind.UNSERVED;
+  private static boolean isHarmless(Finding finding) {
+    return finding.kind() == Finding.Kind.UNSERVED || finding.kind() == Finding.Kind.LEFTOVER;
   }
 
   private static <T> List<T> joined(List<T> first, List<T> more, int most) {
@@ -92,6 +105,6 @@ public record Tally(
     List<Finding> kept = findings.stream().limit(most).toList();
     return !kept.isEmpty() && Json.bytes(kept).length > ImportStore.MAX_BYTES / 2
         ? naming(kept.size() * 3 / 4)
-        : new Tally(seen, copied, changedHere, unserved, problems, kept, notes);
+        : new Tally(seen, copied, changedHere, unserved, leftovers, problems, kept, notes);
   }
 }

@@ -341,7 +341,9 @@ class ImportJobsTest {
             .toList();
     NameRange range =
         NameRange.of(Position.START, Optional.empty(), Amount.ZERO)
-            .at(Position.START, new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 200, awkward, List.of()));
+            .at(
+                Position.START,
+                new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 0, 200, awkward, List.of()));
     assertThat(Json.bytes(range)).hasSizeLessThan(ImportStore.MAX_BYTES);
   }
 
@@ -349,6 +351,25 @@ class ImportJobsTest {
   void storedRecordsKeepTheirBytes() {
     assertThat(Golden.roundTrip("import-job", ImportJob.class).hasWork()).isTrue();
     assertThat(Golden.roundTrip("import-range", NameRange.class).isRunning()).isTrue();
+  }
+
+  @Test
+  void eachLeftoverIsNamedOnceAcrossRangesPagesAndBuckets() throws Exception {
+    fill("big", 3000);
+    fill("emptied", 1);
+    pass(Purpose.COPY);
+    List<String> deleted = new ArrayList<>();
+    IntStream.range(0, 3000).filter(n -> n % 3 != 1).forEach(n -> deleted.add("n" + (100_000 + n)));
+    deleted.removeIf(
+        name ->
+            name.compareTo("n100500") > 0 && name.compareTo("n102400") < 0 && !name.endsWith("0"));
+    deleted.forEach(name -> sides.source.bucket("big").remove(name, "null"));
+    sides.source.bucket("emptied").remove("n100000", "null");
+    deleted.add("n100000");
+
+    assertThat(pass(Purpose.VERIFY).tally().leftovers()).isEqualTo(deleted.size());
+    assertThat(status().state()).isEqualTo(State.DONE);
+    assertThat(report()).map(Finding::name).containsExactlyInAnyOrderElementsOf(deleted);
   }
 
   @Test

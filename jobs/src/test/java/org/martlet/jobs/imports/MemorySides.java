@@ -97,6 +97,11 @@ final class MemorySides implements Sides {
   }
 
   @Override
+  public boolean isCopy(ObjectPath bucket, String name) {
+    return true;
+  }
+
+  @Override
   public Copied copy(SourceName name, Source from) throws SourceFault, InterruptedException {
     copies.incrementAndGet();
     beforeCopy.run(name.name());

@@ -140,6 +140,20 @@ class ImportCommandsIT {
   }
 
   @Test
+  @Tag("import")
+  void whatTheSourceDeletedAfterItsCopyIsNamedBeforeTheEnd() throws Exception {
+    imports(0, "run " + prepare("drafts") + " --yes");
+    machine.api.ask("DELETE", "/v1/AUTH_old/drafts/b", "");
+    put("new/drafts/mine", "mine");
+
+    assertThat(imports(1, "finish drafts"))
+        .contains("leftovers 1 object,", "leftover: AUTH_new/drafts/b", "--verified");
+    assertThat(get("new/drafts/b")).isEqualTo("two");
+    machine.api.ask("DELETE", "/v1/AUTH_new/drafts/b", "");
+    imports(0, "finish drafts");
+  }
+
+  @Test
   void mistakesAreNamed() {
     assertThat(imports(1, "status none")).contains("There is no remote none");
     assertThat(imports(2, "--dry-run cancel none --yes")).contains("after 'import cancel'");
