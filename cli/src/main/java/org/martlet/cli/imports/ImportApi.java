@@ -1,6 +1,6 @@
 package org.martlet.cli.imports;
 
-import com.google.common.collect.Comparators;
+import com.google.common.base.Stopwatch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -32,8 +32,7 @@ import org.martlet.proxyserver.jobs.ImportRequests.OfRemote;
 
 /// The operations on one remote's import, with their pages.
 record ImportApi(UserApi proxy, String remote) {
-  private static final Duration FIRST_LOOK = Duration.ofMillis(100);
-  private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final Duration AFTER_OUTAGE = Duration.ofSeconds(2);
   private static final Duration LINE = Duration.ofSeconds(10);
   private static final int MAX_REQUEST_BYTES = 60_000;
 
@@ -64,7 +63,7 @@ record ImportApi(UserApi proxy, String remote) {
   }
 
   Optional<ImportStatus> status() throws Refused {
-    return proxy.call(ImportRequests.SHOW, new OfRemote(remote)).last();
+    return proxy.call(ImportRequests.SHOW, new ImportRequests.Look(remote, false)).last();
   }
 
   List<OpenBucket> buckets() throws Refused {
@@ -85,14 +84,13 @@ record ImportApi(UserApi proxy, String remote) {
   /// Prints the progress until the pass ends. The job waits for storage servers, and so does this.
   ImportStatus awaitEnd(ImportStatus begun, PrintWriter progress) throws Refused {
     ImportStatus status = begun;
-    Duration waited = Duration.ZERO;
-    for (long lines = 0; !status.hasEnded(); ) {
-      Duration pause = Comparators.min(LOOK, FIRST_LOOK.plus(waited.dividedBy(50)));
-      Pause.of(pause);
-      waited = waited.plus(pause);
+    Stopwatch silent = Stopwatch.createStarted();
+    while (!status.hasEnded()) {
       try {
         status =
-            status()
+            proxy
+                .call(ImportRequests.SHOW, new ImportRequests.Look(remote, true))
+                .last()
                 .filter(now -> now.pass() == begun.pass())
                 .orElseThrow(
                     () ->
@@ -105,11 +103,12 @@ record ImportApi(UserApi proxy, String remote) {
         if (e.status() != 503) {
           throw e;
         }
+        Pause.of(AFTER_OUTAGE);
       } catch (UserMistake e) {
         throw new UserMistake(e.getMessage() + ". The job goes on. " + howToFollow(), e);
       }
-      if (waited.dividedBy(LINE) > lines) {
-        lines++;
+      if (silent.elapsed().compareTo(LINE) >= 0) {
+        silent.reset().start();
         progress.println(ImportSheet.line(status));
         progress.flush();
       }

@@ -10,7 +10,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleSupplier;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
@@ -40,6 +42,10 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
   private final Duration beat;
   private final Map<String, Shift> shifts = new ConcurrentHashMap<>();
   private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
+
+  /// Advances whenever a shift ends.
+  private final Phaser ends = new Phaser(1);
+
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(KIND).factory());
 
@@ -61,6 +67,22 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
   /// @param remote a name that a remote can have
   public RemoteImport from(String remote) {
     return new RemoteImport(new ImportStore(objects, remote, clock), sides, this::wake);
+  }
+
+  /// Returns when this proxy sees a pass end, or else after a beat.
+  public void awaitEnd(String remote) throws InterruptedException {
+    int seen = ends.getPhase();
+    if (new ImportStore(objects, remote, clock)
+        .job()
+        .read()
+        .filter(job -> !job.isDone())
+        .isPresent()) {
+      try {
+        ends.awaitAdvanceInterruptibly(seen, beat.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException goesOn) {
+        // The caller shows the progress, and asks again.
+      }
+    }
   }
 
   /// What needs a remote, in words.
@@ -152,6 +174,9 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
           () -> {
             shift.run();
             shifts.remove(store.remote());
+            synchronized (ends) {
+              ends.arrive();
+            }
             wake();
           });
     }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
@@ -370,6 +371,20 @@ class ImportJobsTest {
     assertThat(pass(Purpose.VERIFY).tally().leftovers()).isEqualTo(deleted.size());
     assertThat(status().state()).isEqualTo(State.DONE);
     assertThat(report()).map(Finding::name).containsExactlyInAnyOrderElementsOf(deleted);
+  }
+
+  @Test
+  @Timeout(60)
+  void aFollowerHearsOfTheEndWithoutWaitingForABeat() throws Exception {
+    proxies.removeFirst().close();
+    fill("few", 20);
+    try (ImportJobs slow = new ImportJobs(objects, sides, () -> now, Duration.ofHours(1))) {
+      slow.resume(() -> 1);
+      slow.from("old").start(Purpose.COPY, Selection.ALL, LimitChange.NONE);
+      slow.awaitEnd("old");
+      assertThat(status().state()).isEqualTo(State.DONE);
+      slow.awaitEnd("old");
+    }
   }
 
   @Test

@@ -26,13 +26,13 @@ import org.martlet.storageservice.remote.Remotes;
 
 /// Lets operators open buckets for an import, copy and verify them, and end it.
 public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names) {
-  public static final Operation<OfRemote, None, ImportState> SHOW =
+  public static final Operation<Look, None, ImportState> SHOW =
       Operation.read(
               "getImport",
               "GET /imports/{remote}",
               Right.READER,
-              "Shows the present or last pass of an import.")
-          .with(OfRemote.class)
+              "Shows the present or last pass of an import. With `follow`, it first waits up to two seconds for its end.")
+          .with(Look.class)
           .returns(ImportState.class);
   public static final Operation<BucketsAfter, None, OpenBuckets> BUCKETS =
       Operation.read(
@@ -92,6 +92,8 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
 
   public record OfRemote(String remote) {}
 
+  public record Look(String remote, @OrEmpty boolean follow) {}
+
   public record BucketsAfter(String remote, @OrEmpty String after) {}
 
   public record FindingsAfter(String remote, long pass, @OrEmpty long after) {}
@@ -117,7 +119,7 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
 
   public List<Route<?, ?, ?>> routes() {
     return List.of(
-        SHOW.to(call -> new ImportState(from(call.parameters().remote).status())),
+        SHOW.to(call -> show(call.parameters())),
         BUCKETS.to(
             call -> from(call.parameters().remote).buckets(Selection.ALL, call.parameters().after)),
         REPORT.to(
@@ -142,6 +144,14 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
                 changed(call, call.parameters().remote)
                     .finish(stored(call.body()), call.parameters().after)),
         CANCEL.to(this::cancel));
+  }
+
+  private ImportState show(Look look) throws InterruptedException {
+    RemoteImport one = from(look.remote);
+    if (look.follow) {
+      jobs.awaitEnd(look.remote);
+    }
+    return new ImportState(one.status());
   }
 
   private RemoteImport from(String remote) throws InterruptedException {
