@@ -68,7 +68,7 @@ final class JsonRoutes {
     routes.addAll(new SourceRequests(services).routes());
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     routes.addAll(new TraceRequests(process.tracer()).routes());
-    routes.addAll(new RemoteRequests(services.remotes(), jobs.imports()::useOf).routes());
+    routes.addAll(new RemoteRequests(services.remotes(), jobs.imports()::useOf, names).routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(config.s3()));

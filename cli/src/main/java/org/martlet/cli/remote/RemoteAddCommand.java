@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
     name = "add",
     mixinStandardHelpOptions = true,
     description = {
-      "Try another store, and keep it under a name. Martlet only reads it.",
+      "Try another store, and keep it under a name. Only replication writes to it.",
       "--auth, --as and --ca are about this cluster, as in other commands."
     },
     footer = {"", ApiCommand.EXIT_CODES})

@@ -24,11 +24,13 @@ import tools.jackson.databind.JsonNode;
     name = "remote",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Name other S3 and Swift stores, to import from them.",
+    description = "Name other S3 and Swift stores, to import from them or replicate to them.",
     subcommands = {
       RemoteAddCommand.class,
       RemoteCommand.ListAll.class,
       RemoteCommand.Check.class,
+      GrantCommand.Allow.class,
+      GrantCommand.Disallow.class,
       RemoteCommand.Remove.class
     })
 public final class RemoteCommand extends CommandGroup {
@@ -46,6 +48,8 @@ public final class RemoteCommand extends CommandGroup {
     void run(UserApi api, PrintWriter out) throws UserApi.Refused {
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("name", "kind", "endpoint", "region", "login"));
+      List<List<String>> grants = new ArrayList<>();
+      grants.add(List.of("remote", "allows account", "bucket there"));
       for (Optional<String> next = Optional.of(""); next.isPresent(); ) {
         JsonNode sent =
             api.callAsSent(
@@ -64,10 +68,17 @@ public final class RemoteCommand extends CommandGroup {
                             remote.endpoint().orElse("-"),
                             remote.region().orElse("-"),
                             remote.login().orElse("cannot be unsealed: replace it"))));
+        for (RemoteInfo remote : page.remotes()) {
+          remote
+              .grants()
+              .forEach(
+                  grant -> grants.add(List.of(remote.name(), grant.account(), grant.bucket())));
+        }
         next = page.next();
       }
       if (!json) {
         out.print(rows.size() == 1 ? "No remotes.\n" : new Sheet().table(rows).toString());
+        out.print(grants.size() == 1 ? "" : "\n" + new Sheet().table(grants));
       }
     }
   }
@@ -95,7 +106,8 @@ public final class RemoteCommand extends CommandGroup {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Forget a remote that no import needs. The store itself is not touched.",
+      description =
+          "Forget a remote that no import or mirror needs. The store itself is not touched.",
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Remove extends RemoteSubcommand {
     @Parameters(paramLabel = "NAME", description = "The remote.")

@@ -10,7 +10,7 @@ import org.martlet.common.config.NearestName;
 /// ACLs and `require_group` may use it.
 public final class GroupNames {
   private static final List<String> WITH_RIGHTS =
-      List.of(".admin", ".reseller_admin", ".reseller_reader");
+      List.of(".admin", ".reseller_admin", ".reseller_reader", ".replicator");
 
   /// Swift's usual name for the group of `require_group`.
   private static final String SERVICE = ".service";

@@ -17,6 +17,7 @@ import org.martlet.storageservice.rights.OwnUsers;
 public final class TempAuthPrincipals {
   private static final String RESELLER_ADMIN = ".reseller_admin";
   private static final String RESELLER_READER = ".reseller_reader";
+  private static final String REPLICATOR = ".replicator";
 
   private final List<String> prefixes;
 
@@ -72,7 +73,10 @@ public final class TempAuthPrincipals {
     if (groups.contains(RESELLER_ADMIN)) {
       return Principal.Role.RESELLER_ADMIN;
     }
-    return groups.contains(RESELLER_READER) ? Principal.Role.RESELLER_READER : Principal.Role.USER;
+    if (groups.contains(RESELLER_READER)) {
+      return Principal.Role.RESELLER_READER;
+    }
+    return groups.contains(REPLICATOR) ? Principal.Role.REPLICATOR : Principal.Role.USER;
   }
 
   /// The account itself, which signs with its TempURL keys.

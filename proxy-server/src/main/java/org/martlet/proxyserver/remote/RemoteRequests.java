@@ -12,14 +12,16 @@ import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.usage.GivenNames;
 import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.RemoteGrant;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.remote.Remotes.RemoteCheck;
 import org.martlet.storageservice.remote.Remotes.RemoteInfo;
 
 /// Lets operators name other stores. No response has a secret.
-public record RemoteRequests(Remotes remotes, Remotes.Uses uses) {
+public record RemoteRequests(Remotes remotes, Remotes.Uses uses, GivenNames names) {
   public static final Operation<Paging, None, RemotePage> LIST =
       Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
           .with(Paging.class)
@@ -51,6 +53,27 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses) {
               "Forgets a remote that nothing needs.")
           .with(Named.class);
 
+  public static final Operation<Granting, None, RemoteInfo> ALLOW =
+      Operation.change(
+              "allowRemote",
+              "PUT /remotes/{remote}/grants",
+              Right.OPERATOR,
+              "remote:Allow",
+              "Lets an account replicate to buckets of a remote.")
+          .with(Granting.class)
+          .returns(RemoteInfo.class);
+  public static final Operation<Granting, None, RemoteInfo> DISALLOW =
+      Operation.change(
+              "disallowRemote",
+              "DELETE /remotes/{remote}/grants",
+              Right.OPERATOR,
+              "remote:Disallow",
+              "Takes a grant back. Existing rules stay.")
+          .with(Granting.class)
+          .returns(RemoteInfo.class);
+
+  public record Granting(String remote, String account, String bucket) {}
+
   public record Named(String remote) {}
 
   public record Adding(String remote, @OrEmpty boolean replace) {}
@@ -59,7 +82,12 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses) {
 
   public List<Route<?, ?, ?>> routes() {
     return List.of(
-        LIST.to(this::list), ADD.to(this::add), CHECK.to(this::check), REMOVE.to(this::remove));
+        LIST.to(this::list),
+        ADD.to(this::add),
+        CHECK.to(this::check),
+        REMOVE.to(this::remove),
+        ALLOW.to(call -> grant(call, true)),
+        DISALLOW.to(call -> grant(call, false)));
   }
 
   private RemotePage list(AdminCall<Paging, None> call) throws InterruptedException {
@@ -92,6 +120,18 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses) {
     } catch (SourceFault e) {
       throw failed(e);
     }
+  }
+
+  private RemoteInfo grant(AdminCall<Granting, None> call, boolean isGiven)
+      throws InterruptedException {
+    Granting given = call.parameters();
+    RemoteGrant grant = new RemoteGrant(names.account(given.account()), given.bucket());
+    call.changes(given.remote());
+    call.request()
+        .audit()
+        .detail("grantee", grant.account())
+        .detail("remote_bucket", grant.bucket());
+    return remotes.grant(given.remote(), grant, isGiven);
   }
 
   private None remove(AdminCall<Named, None> call) throws InterruptedException {

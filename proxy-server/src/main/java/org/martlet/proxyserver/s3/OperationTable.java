@@ -22,6 +22,7 @@ import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.settings.Settings;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
+import org.martlet.remote.ReplicationKey;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
@@ -185,9 +186,12 @@ final class OperationTable {
       caller.must(Effect.of(Action.LIST_ALL_MY_BUCKETS, ObjectPath.account(account)));
     }
     BucketsQuery query = request.query(BucketsQuery.class);
-    return some.isEmpty()
-        ? listings.buckets(caller, account, query, AclRequests.owner(request))
-        : listings.openBuckets(caller, account, query, AclRequests.owner(request), some.get());
+    Response list =
+        some.isEmpty()
+            ? listings.buckets(caller, account, query, AclRequests.owner(request))
+            : listings.openBuckets(caller, account, query, AclRequests.owner(request), some.get());
+    list.headers().set(ReplicationKey.OFFER, "1");
+    return list;
   }
 
   private Response objects(S3Request request) throws InterruptedException {

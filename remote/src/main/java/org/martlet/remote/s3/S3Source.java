@@ -30,6 +30,7 @@ import org.martlet.remote.ObjectRef;
 import org.martlet.remote.Remote;
 import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.RemoteKind;
+import org.martlet.remote.ReplicationKey;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceBucket;
@@ -88,14 +89,14 @@ public final class S3Source implements Source {
             .header("x-amz-bucket-region")
             .filter(region -> region.matches(RemoteAccess.REGION))
             .orElse(requests.region()),
-        access);
+        reply.header(ReplicationKey.OFFER).isPresent() ? ReplicationKey.from(access) : access);
   }
 
   private static RemoteKind kindOf(Reply buckets) throws SourceFault {
     Element list =
         buckets.parse(reply -> Element.document(reply.content()).one("ListAllMyBucketsResult"));
     String server = buckets.header("Server").orElse("").toLowerCase(Locale.ROOT);
-    if (server.startsWith("martlet")) {
+    if (server.startsWith("martlet") || buckets.header(ReplicationKey.OFFER).isPresent()) {
       return RemoteKind.MARTLET;
     }
     if (server.startsWith("seaweedfs")) {

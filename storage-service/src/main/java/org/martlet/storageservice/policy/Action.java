@@ -32,6 +32,9 @@ public enum Action {
   PUT_OBJECT_TAGGING("PutObjectTagging", On.OBJECT, Need.ACCOUNT),
   PUT_OBJECT_VERSION_ACL("PutObjectVersionAcl", On.OBJECT, Need.OWNER),
   PUT_OBJECT_VERSION_TAGGING("PutObjectVersionTagging", On.OBJECT, Need.ACCOUNT),
+
+  /// A write with another store's date, id and locks.
+  REPLICATE_OBJECT("ReplicateObject", On.OBJECT, Need.RESELLER),
   RESTORE_OBJECT("RestoreObject", On.OBJECT, Need.ACCOUNT),
   CREATE_BUCKET("CreateBucket", On.BUCKET, Need.ACCOUNT),
   DELETE_BUCKET("DeleteBucket", On.BUCKET, Need.ACCOUNT),
@@ -89,8 +92,7 @@ public enum Action {
 
   /// A change of a container's storage policy in place, which rewrites all its objects.
   CHANGE_STORAGE_POLICY("ChangeStoragePolicy", On.SWIFT, Need.OWNER_ALONE),
-  /// A write with another store's date, id and locks. Policies may name it, but grant nothing.
-  REPLICATE_OBJECT("ReplicateObject", On.SWIFT, Need.RESELLER),
+
   /// What Swift lets writers do with versions: make another one current.
   WRITE_VERSIONS("WriteVersions", On.SWIFT, Need.NAMED_WRITER),
   /// What Swift lets writers do with symlinks and manifests: name objects that they may not read.
@@ -138,7 +140,7 @@ public enum Action {
 
     /// To be a reseller admin, or an admin by the account's ACL.
     OPERATOR,
-    /// To be a reseller admin, which only the operators of the cluster can grant.
+    /// To be a reseller admin or a replicator, which only the operators of the cluster can grant.
     RESELLER
   }
 
@@ -183,6 +185,11 @@ public enum Action {
 
   public Need need() {
     return need;
+  }
+
+  /// Whether it is the write of another store. A policy allows that only by its full name.
+  public boolean replicates() {
+    return need == Need.RESELLER;
   }
 
   /// Whether it changes nothing.

@@ -34,7 +34,6 @@ final class Actions {
           "PutMetricsConfiguration",
           "PutObjectFanOut",
           "ReplicateDelete",
-          "ReplicateObject",
           "ReplicateTags",
           "ResetBucketReplicationState");
 
@@ -77,6 +76,7 @@ final class Actions {
   static Optional<Action> mistypedAs(String text) {
     String name = lower(text).replace("*", "");
     return meantBy("*").stream()
+        .filter(action -> !action.replicates())
         .filter(action -> Math.abs(action.lower().length() - name.length()) <= 2)
         .filter(action -> NearestName.distance(name, action.lower()) <= 2)
         .min(Comparator.comparingInt(action -> NearestName.distance(name, action.lower())));

@@ -47,20 +47,38 @@ final class IdentityPolicyReader {
         warnings.add(PolicySyntax.withoutEffect(name, action));
       }
     }
-    Set<Action> actions = written.asActions();
+    Set<Action> actions = written.asActions(effect);
     if (actions.isEmpty()) {
       return new Statement(
           name, effect, Principals.ALL, actions, new Resources(List.of(), false), List.of(), false);
     }
-    Statement statement =
-        new Statement(
-            name,
-            effect,
-            Principals.ALL,
-            actions,
-            resources(node, name),
-            ConditionReader.read(node.path("Condition")),
-            false);
+    Statement statement;
+    try {
+      statement =
+          new Statement(
+              name,
+              effect,
+              Principals.ALL,
+              actions,
+              resources(node, name),
+              ConditionReader.read(node.path("Condition")),
+              false);
+    } catch (IllegalArgumentException e) {
+      // Earlier releases stored such statements unread, and their policies must still open.
+      if (!actions.stream().allMatch(Action::replicates)) {
+        throw e;
+      }
+      boolean denies = effect == PolicyEffect.DENY;
+      warn(name, (denies ? "it always denies. " : "it has no effect. ") + e.getMessage());
+      return new Statement(
+          name,
+          effect,
+          Principals.ALL,
+          actions,
+          new Resources(List.of(), denies),
+          List.of(),
+          false);
+    }
     warnings.addAll(Gaps.in(statement, node));
     if (!written.isNegated()) {
       warnOfIdleParts(statement, written);

@@ -10,6 +10,7 @@ import org.martlet.common.model.ObjectPath;
 public sealed interface Limit {
   Limit NONE = new None();
   Limit READ_ONLY = new ReadOnly();
+  Limit REPLICATION = new Replication();
 
   /// What both limits allow.
   static Limit both(Limit first, Limit second) {
@@ -40,6 +41,9 @@ public sealed interface Limit {
 
   /// Nothing that changes anything.
   record ReadOnly() implements Limit {}
+
+  /// Reads, and the writes of replication.
+  record Replication() implements Limit {}
 
   /// The objects to which a signature with a TempURL key gives access. The limit also holds for
   /// targets of links and manifests.

@@ -58,14 +58,14 @@ public final class PolicyReader {
     }
     Element actions = actions(node, name, effect);
     Resources resources = resources(node);
-    Set<Action> meant = actions.asActions();
+    Set<Action> meant = actions.asActions(effect);
     if (bucket.isPresent() && !actions.isNegated() && !resources.isNegated()) {
       checkTogether(actions, resources, bucket.get());
     }
     List<PolicyCondition> conditions = ConditionReader.read(node.path("Condition"));
     for (PolicyCondition condition : conditions) {
       if (!actions.isNegated()
-          && !meant.isEmpty()
+          && !meant.stream().allMatch(Action::replicates)
           && meant.stream().noneMatch(condition.key()::belongsTo)) {
         throw new IllegalArgumentException(
             "No request for its actions has " + condition.key().name() + ".");
@@ -133,7 +133,7 @@ public final class PolicyReader {
             .anyMatch(pattern -> pattern.written().length() > bucket.length());
     for (String action : actions.texts()) {
       boolean fits =
-          Actions.meantBy(action).isEmpty()
+          Actions.meantBy(action).stream().allMatch(Action::replicates)
               || Actions.meantBy(action).stream()
                   .anyMatch(meant -> meant.on() == Action.On.OBJECT ? hasObjects : hasBucket);
       if (!fits) {

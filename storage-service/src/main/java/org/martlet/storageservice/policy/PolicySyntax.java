@@ -59,7 +59,17 @@ final class PolicySyntax {
           Texts.of(statement.path(isNegated ? "Not" + name : name), name), isNegated);
     }
 
-    Set<Action> asActions() {
+    Set<Action> asActions(PolicyEffect effect) {
+      Set<Action> meant = matched();
+      if (effect == PolicyEffect.ALLOW) {
+        meant.removeIf(
+            action ->
+                action.replicates() && texts.stream().noneMatch(action.text()::equalsIgnoreCase));
+      }
+      return meant;
+    }
+
+    private Set<Action> matched() {
       EnumSet<Action> named = EnumSet.noneOf(Action.class);
       texts.forEach(text -> named.addAll(Actions.meantBy(text)));
       if (!isNegated) {

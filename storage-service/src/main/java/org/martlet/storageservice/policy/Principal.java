@@ -72,6 +72,8 @@ public record Principal(
     USER,
     /// Reads the accounts whose user it is.
     ACCOUNT_READER,
+    /// Writes the versions of another cluster where a policy allows it.
+    REPLICATOR,
     RESELLER_READER,
     RESELLER_ADMIN
   }

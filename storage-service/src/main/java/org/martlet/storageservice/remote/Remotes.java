@@ -3,15 +3,21 @@ package org.martlet.storageservice.remote;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.runtime.CachedLookup;
 import org.martlet.remote.Remote;
 import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.RemoteGrant;
 import org.martlet.remote.RemoteKind;
+import org.martlet.remote.ReplicationKey;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.connect.Connector;
@@ -53,7 +59,8 @@ public final class Remotes {
       Optional<String> endpoint,
       Optional<String> region,
       Optional<String> login,
-      boolean usable) {}
+      boolean usable,
+      @OrEmpty List<RemoteGrant> grants) {}
 
   /// A remote that has listed its buckets.
   ///
@@ -91,7 +98,7 @@ public final class Remotes {
     Optional<StoredRemote> old = content.flatMap(StoredRemote::read);
     boolean isSame =
         old.flatMap(stored -> stored.open(name, keys))
-            .filter(known -> known.access().equals(access))
+            .filter(known -> List.of(access, ReplicationKey.from(access)).contains(known.access()))
             .isPresent();
     if (content.isPresent() && !replace && !isSame) {
       return Optional.empty();
@@ -101,13 +108,63 @@ public final class Remotes {
       requireUnused(name, uses, "get another endpoint");
     }
     int buckets = connector.open(remote).buckets("").size();
+    List<RemoteGrant> grants =
+        old.flatMap(stored -> stored.open(name, keys))
+            .filter(known -> known.endpoint().equals(remote.endpoint()))
+            .map(Remote::grants)
+            .orElse(List.of());
+    return Optional.of(new RemoteCheck(store(name, content, remote.with(grants)), buckets));
+  }
+
+  /// Gives or takes a grant. Rules that an account has set already are not touched.
+  public RemoteInfo grant(String name, RemoteGrant grant, boolean isGiven)
+      throws InterruptedException {
+    if (!grant.isValid()) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "Name an account of this cluster, and a bucket of the remote, which may end with *.");
+    }
+    existing(name);
+    Optional<byte[]> content = objects.read(name);
+    Remote remote =
+        content
+            .flatMap(StoredRemote::read)
+            .flatMap(stored -> stored.open(name, keys))
+            .filter(found -> found.access().accessKey().isPresent())
+            .orElseThrow(
+                () ->
+                    new Failure(
+                        Failure.Kind.INVALID,
+                        "The remote "
+                            + name
+                            + " has no usable access key of S3: run 'martlet remote add --replace'."));
+    Set<RemoteGrant> grants = new LinkedHashSet<>(remote.grants());
+    if (isGiven) {
+      grants.add(grant);
+    } else if (!grants.remove(grant)) {
+      throw new Failure(
+          Failure.Kind.MISSING,
+          "The remote " + name + " has no such grant; 'martlet remote list' shows all.");
+    }
+    return store(name, content, remote.with(List.copyOf(grants)));
+  }
+
+  private RemoteInfo store(String name, Optional<byte[]> content, Remote remote)
+      throws InterruptedException {
     StoredRemote stored = StoredRemote.of(name, remote, keys, random);
+    if (Json.bytes(stored).length > MAX_BYTES) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "The remote "
+              + name
+              + " has no room for more grants: add the store again under another name.");
+    }
     if (!objects.replace(name, content, Json.bytes(stored), Optional.empty())) {
       throw new Failure(
           Failure.Kind.RIVAL, "Somebody else has just changed the remote " + name + ": try again.");
     }
     opened.invalidate(name);
-    return Optional.of(new RemoteCheck(info(name, Optional.of(stored)), buckets));
+    return info(name, Optional.of(stored));
   }
 
   public SmallObjects.Page<RemoteInfo> list(String after, int limit) throws InterruptedException {
@@ -202,7 +259,8 @@ public final class Remotes {
         stored.map(StoredRemote::endpoint),
         remote.map(Remote::region).filter(region -> !region.isEmpty()),
         remote.map(found -> found.access().login()),
-        remote.isPresent());
+        remote.isPresent(),
+        remote.map(Remote::grants).orElse(List.of()));
   }
 
   private static void requireUnused(String name, Uses uses, String change)

@@ -138,7 +138,9 @@ public final class AccessDecider implements Authorizer {
             .isAllowed()) {
       return Rule.TAGS_GIVE_RIGHTS.verdict();
     }
-    boolean canBeGranted = action.need() != Need.OWNER_ALONE && action.need() != Need.RESELLER;
+    boolean canBeGranted =
+        action.need() != Need.OWNER_ALONE
+            && (!action.replicates() || who.filter(AccessDecider::mayBeReplicator).isPresent());
     boolean isGranted = ofBucket.isPresent() && canBeGranted;
     if (isGranted && !isShutOut(who, effect, rules)) {
       return new Verdict(Rule.POLICY_ALLOWS, ofBucket.get().statement());
@@ -148,6 +150,15 @@ public final class AccessDecider implements Authorizer {
     }
     Verdict own = withoutPolicy(who, effect, container, facts).verdict();
     return isGranted && !own.isAllowed() ? Rule.RESTRICTED.verdict() : own;
+  }
+
+  private static boolean mayBeReplicator(Principal who) {
+    return who.role() == Principal.Role.REPLICATOR || isOperator(who);
+  }
+
+  /// With a key that its owner has not limited.
+  private static boolean isOperator(Principal who) {
+    return who.isResellerAdmin() && (!who.isLimited() || who.limit().equals(Limit.REPLICATION));
   }
 
   /// Of the actions that policies cannot name, mere questions pass.
@@ -174,6 +185,10 @@ public final class AccessDecider implements Authorizer {
       case Limit.Both both -> beyond(both.first(), effect).or(() -> beyond(both.second(), effect));
       case Limit.ReadOnly readOnly ->
           effect.action().reads() ? Optional.empty() : Optional.of(Rule.READ_ONLY);
+      case Limit.Replication derived ->
+          effect.action().reads() || effect.action().replicates()
+              ? Optional.empty()
+              : Optional.of(Rule.READ_ONLY);
       case Limit.KeyScope scope ->
           scope.contains(effect.path()) && OF_KEYS.contains(effect.action().need())
               ? Optional.empty()
@@ -196,7 +211,7 @@ public final class AccessDecider implements Authorizer {
       return Rule.OPEN_TO_ALL;
     }
     if (need == Need.RESELLER) {
-      return who.filter(Principal::isResellerAdmin).isPresent() ? Rule.OWNER : Rule.NOTHING;
+      return who.filter(AccessDecider::isOperator).isPresent() ? Rule.OWNER : Rule.NOTHING;
     }
     if (who.isPresent() && owns(who.get(), effect)) {
       return Rule.OWNER;

@@ -18,7 +18,9 @@ import org.martlet.storageservice.policy.PolicyRequest;
 /// of its own policies: those that give rights to others, or let the cluster act later.
 final class Widening {
   private static final List<Action> OF_POLICIES =
-      Stream.of(Action.values()).filter(Action::isInPolicies).toList();
+      Stream.of(Action.values())
+          .filter(action -> action.isInPolicies() && !action.replicates())
+          .toList();
   private static final List<Action> OF_ACLS =
       OF_POLICIES.stream()
           .filter(
@@ -83,6 +85,10 @@ final class Widening {
       case PUT_OBJECT_ACL, PUT_OBJECT_VERSION_ACL -> opens ? List.of(Action.GET_OBJECT) : List.of();
       case PUT_LIFECYCLE_CONFIGURATION ->
           List.of(Action.DELETE_OBJECT, Action.DELETE_OBJECT_VERSION);
+      case PUT_REPLICATION_CONFIGURATION ->
+          effect.of(PolicyRequest.EACH_FROM) == null
+              ? List.of()
+              : List.of(Action.GET_OBJECT, Action.GET_OBJECT_VERSION);
       case PUT_BUCKET_NOTIFICATION -> List.of(Action.LIST_BUCKET);
       default -> List.of();
     };

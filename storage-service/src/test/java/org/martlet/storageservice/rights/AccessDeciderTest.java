@@ -19,6 +19,7 @@ import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.BucketRules;
+import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.Limit;
 import org.martlet.storageservice.policy.PolicyReader;
 import org.martlet.storageservice.policy.Principal;
@@ -172,8 +173,17 @@ class AccessDeciderTest {
   }
 
   @Test
-  void ofAllRolesOnlyResellerAdminsMayCopy() {
+  void replicationTakesARoleAndAPolicyThatNamesIt() {
     Effect copy = Effect.of(Action.REPLICATE_OBJECT, OBJECT);
+
+    String both =
+        "\"Action\": [\"s3:ReplicateObject\", \"s3:ReplicateDelete\"], \"Resource\": \"arn:aws:s3:::b/*\"}}";
+    ContainerInfo named =
+        with(
+            PolicyReader.read(
+                "{\"Statement\": {\"Effect\": \"Allow\", \"Principal\": \"*\", " + both, BUCKET));
+    Limit limit =
+        new Limit.Policy(IdentityPolicy.read("{\"Statement\": {\"Effect\": \"Allow\", " + both));
     for (Principal.Role role : Principal.Role.values()) {
       Principal who =
           new Principal(
@@ -189,6 +199,24 @@ class AccessDeciderTest {
       assertThat(rule(who, copy, with(policy("Allow", "*", ""))))
           .as("%s", role)
           .isEqualTo(role == Principal.Role.RESELLER_ADMIN ? Rule.OWNER : Rule.NOTHING);
+      boolean isReplicator = role == Principal.Role.REPLICATOR;
+
+      assertThat(rule(who, copy, with(policy("Deny", "*", "")))).isEqualTo(Rule.POLICY_DENIES);
+      assertThat(rule(who, copy, named))
+          .isEqualTo(isReplicator || who.isResellerAdmin() ? Rule.POLICY_ALLOWS : Rule.NOTHING);
+      assertThat(rule(who.limitedTo(limit), copy, named))
+          .isEqualTo(isReplicator ? Rule.POLICY_ALLOWS : Rule.NOTHING);
     }
+  }
+
+  @Test
+  void aStoredStatementAboutReplicationThatCannotBeReadDeniesNothingElse() {
+    IdentityPolicy old =
+        IdentityPolicy.stored(
+            """
+    {"Statement": [{"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"},
+      {"Effect": "Allow", "Action": "s3:ReplicateObject", "Resource": "elsewhere"}]}""");
+    assertThat(rule(OWNER.limitedTo(new Limit.Policy(old)), READING, ContainerInfo.missing()))
+        .isEqualTo(Rule.OWNER);
   }
 }

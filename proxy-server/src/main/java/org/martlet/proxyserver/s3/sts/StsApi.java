@@ -21,6 +21,7 @@ import org.martlet.proxyserver.s3.query.QueryService;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.SessionToken;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.remote.ReplicationKey;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Authorizer;
 
@@ -93,6 +94,9 @@ public final class StsApi implements QueryService {
 
   private TemporaryKeys.Issued forSigner(
       RequestContext request, Credential signer, TemporaryKeys.Wanted wanted) {
+    if (ReplicationKey.originOf(signer.accessKeyId()).isPresent()) {
+      throw QueryException.denied("A key for replication gets no temporary keys.");
+    }
     Request received = request.received();
     String token = SessionToken.in(received.headers(), QueryString.parse(received.rawQuery()));
     return keys.forSigner(

@@ -21,8 +21,7 @@ import org.martlet.storageservice.policy.Glob;
 /// - Source: the responses of MinIO RELEASE.2025-01-20 to each operation, under an `Allow` and a
 ///   `Deny` of each action.
 final class MinioActions {
-  static final List<Action> ALL =
-      Stream.of(Action.values()).filter(Action::isInIdentityPolicies).toList();
+  static final List<Action> ALL = meantBy("*");
 
   /// MinIO has no such actions. Where it has the operations, they take the right to the bucket's
   /// policy.
@@ -166,8 +165,12 @@ final class MinioActions {
         : new Element(named, false);
   }
 
+  /// MinIO's rights to replicate mean nothing here.
   private static List<Action> meantBy(String... patterns) {
-    return Stream.of(patterns).flatMap(pattern -> Action.meantBy(pattern).stream()).toList();
+    return Stream.of(patterns)
+        .flatMap(pattern -> Action.meantBy(pattern).stream())
+        .filter(action -> !action.replicates())
+        .toList();
   }
 
   private static boolean isLikePolicy(Action action) {
