@@ -9,9 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.martlet.common.device.Horizon;
 import org.martlet.common.model.DeviceId;
-import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -30,24 +28,9 @@ public record Holding(
     Predicate<RingDevice> isThis,
     SpaceExchange exchange,
     Supplier<Horizon> horizon) {
-  /// Whether a new ring explains that no primary knows an old record. An import may have written
-  /// it a moment ago, so that a primary which stays has not got it yet.
-  boolean isMovedByRing(RecordEntry record) {
-    ObjectHash hash = record.hash();
-    boolean mayBeNew =
-        ForeignClock.is(record.clocks().data().timestamp()) && horizon.get().mayBeHeld();
-    return previous.get().stream()
-        .filter(before -> before.isPrimary(before.partition(hash), idIn(before)))
-        .anyMatch(before -> mayBeNew || hasOnlyNewPrimaries(hash, before));
-  }
-
-  private boolean hasOnlyNewPrimaries(ObjectHash hash, Ring before) {
-    Ring now = ring.get();
-    List<String> old =
-        before.primaries(before.partition(hash)).stream().map(PeerHealth::label).toList();
-    return now.primaries(now.partition(hash)).stream()
-        .map(PeerHealth::label)
-        .noneMatch(old::contains);
+  /// Tells, for one pass, whether a new ring explains that no primary knows an old record.
+  Predicate<RecordEntry> movedByRing() {
+    return new FormerPrimaries(this)::vouchFor;
   }
 
   /// For a pass with this ring.

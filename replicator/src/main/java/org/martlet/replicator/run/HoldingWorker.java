@@ -248,7 +248,7 @@ final class HoldingWorker {
         new Pass.Ages(
             Timestamp.of(now.minus(config.reclaimAge())),
             holding.horizon().get().lapsedBefore(now, config.reclaimAge())),
-        holding::isMovedByRing,
+        holding.movedByRing(),
         health,
         progress,
         missing,

@@ -19,8 +19,12 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.recon.ReplicationReport.RepairStatus;
+import org.martlet.common.replication.BodyEtag;
+import org.martlet.common.replication.DataClock;
 import org.martlet.common.replication.Repairs;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -570,6 +574,29 @@ class ReplicatorTest {
     primary(1).device.clearDue();
     pass(12 * SECOND);
     assertThat(primary(1).device.state(HASH)).isNull();
+  }
+
+  @Test
+  void aFormerPrimaryThatWasCutOffDoesNotBringBackADeletedCopy() {
+    Timestamp old = ForeignClock.of(longAgo(9).data().timestamp().ticks(), 0, 1, false);
+    ModelState copy =
+        new ModelState(new DataClock(old, false, new BodyEtag(0, 7), 7), 1, old, 1, old, 1);
+    SimNode former = primary(1);
+    List<SimNode> present = List.of(primary(0), primary(2), other);
+    present.forEach(node -> cut(former, node));
+    primaries.forEach(node -> node.device.write(HASH, node == former ? copy : lapsedTombstone()));
+    primaries.forEach(node -> node.device.clearDue());
+    world.adopt(moved(), 1);
+    pass(200 * SECOND);
+    assertThat(present)
+        .as("the deletion is forgotten")
+        .allMatch(node -> node.device.state(HASH) == null);
+
+    former.horizon = Optional.of(new Horizon(former.now(), Optional.of(former.now())));
+    world.calmDown();
+    pass(200 * SECOND);
+    assertThat(present).as("it stays deleted").allMatch(node -> node.device.state(HASH) == null);
+    assertThat(status(former).backlog().handoffsHeld()).isEqualTo(1);
   }
 
   private Ring moved() {
