@@ -5,10 +5,11 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ContainerReplicas;
 import org.martlet.clusterclient.backend.BackendAnswer;
@@ -20,33 +21,33 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.runtime.ExponentialBackoff;
-import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
-import org.martlet.storageservice.copy.ImportHold;
-import org.martlet.storageservice.copy.Imports;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads the [Horizon] for a node's replicator, on a thread of its own, so that no pass waits for
-/// it. It also releases holds that a deleted bucket or a killed proxy has left, once they are the
-/// earliest.
+/// it. It also releases the holds that their buckets no longer need, once they are the earliest.
 ///
-/// - Cost: for each reading, one page of one row if nothing is held. Otherwise three, and the head
-///   of one bucket, however many are being imported.
+/// - Cost: for each reading, one page of one row if nothing is held. Otherwise eight, and the heads
+///   of three buckets, however many are imported or mirrored.
 /// - Threads: any.
 public final class HorizonWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HorizonWatch.class);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
   private static final Duration STOP_WITHIN = Duration.ofSeconds(15);
   private static final int MAX_PAGE_BYTES = 64 << 10;
+  private static final List<String> KINDS = List.of(Hold.OPEN, Hold.SENDING, Hold.RECEIVING);
 
   /// A hold comes before the bucket's record, by far less than this.
   private static final Duration LONGEST_BEGINNING = Duration.ofHours(1);
 
   private final Backends backends;
   private final MajorityPages pages;
-  private final Supplier<Imports> imports;
+  private final Supplier<Holds> holds;
   private final Duration interval;
   private final InstantSource clock;
   private final Thread thread = Thread.ofVirtual().name("horizon").unstarted(this::run);
@@ -54,10 +55,10 @@ public final class HorizonWatch implements AutoCloseable {
   private volatile boolean isClosed;
 
   public HorizonWatch(
-      Backends backends, Supplier<Imports> imports, Duration interval, InstantSource clock) {
+      Backends backends, Supplier<Holds> holds, Duration interval, InstantSource clock) {
     this.backends = backends;
     this.pages = MajorityPages.strict(backends.cluster());
-    this.imports = imports;
+    this.holds = holds;
     this.interval = Comparators.max(interval, FIRST_PAUSE);
     this.clock = clock;
   }
@@ -84,7 +85,7 @@ public final class HorizonWatch implements AutoCloseable {
       } catch (HttpFault | ReplicaFault | RuntimeException e) {
         if (pause.equals(interval) && !isClosed) {
           LOG.info(
-              "the holds of imports cannot be checked, so tombstones may stay longer: {}",
+              "the holds of imports and mirrors cannot be checked, so tombstones may stay longer: {}",
               e.toString());
         }
         pause = backoff.longer(pause);
@@ -99,36 +100,45 @@ public final class HorizonWatch implements AutoCloseable {
       known = new Horizon(now, Optional.empty());
       return;
     }
-    Optional<ImportHold> open = first(ImportHold.OPEN);
+    List<Hold> earliest = new ArrayList<>();
+    for (String kind : KINDS) {
+      first(kind).ifPresent(earliest::add);
+    }
+    first(Hold.ENDED).ifPresent(earliest::add);
     known =
         new Horizon(
             now,
-            Stream.concat(open.stream(), first(ImportHold.ENDED).stream())
-                .map(hold -> hold.begun().toInstant())
-                .min(Comparator.naturalOrder()));
-    while (open.isPresent() && seemsAbandoned(open.get())) {
-      ImportHold abandoned = open.get();
-      imports.get().release(abandoned, clock.instant());
-      open = first(ImportHold.OPEN).filter(next -> !next.equals(abandoned));
+            earliest.stream().map(hold -> hold.since().toInstant()).min(Comparator.naturalOrder()));
+    for (String kind : KINDS) {
+      releaseEarliest(kind);
     }
   }
 
-  private boolean seemsAbandoned(ImportHold hold) throws ReplicaFault {
-    return hold.begun().toInstant().plus(LONGEST_BEGINNING).isBefore(clock.instant())
-        && !ContainerReplicas.ask(backends, hold.bucket())
-            .any(told -> BucketImport.of(told).filter(hold::isNeededBy).isPresent());
+  private void releaseEarliest(String kind) throws HttpFault, ReplicaFault, InterruptedException {
+    Optional<Hold> open = first(kind);
+    while (open.isPresent() && seemsAbandoned(open.get())) {
+      Hold abandoned = open.get();
+      holds.get().release(abandoned, clock.instant());
+      open = first(kind).filter(next -> !next.equals(abandoned));
+    }
   }
 
-  private Optional<ImportHold> first(String prefix) throws HttpFault, InterruptedException {
+  private boolean seemsAbandoned(Hold hold) throws ReplicaFault {
+    return hold.since().toInstant().plus(LONGEST_BEGINNING).isBefore(clock.instant())
+        && !ContainerReplicas.ask(backends, hold.bucket())
+            .any(told -> hold.isNeededBy(ContainerInfo.of(told)));
+  }
+
+  private Optional<Hold> first(String prefix) throws HttpFault, InterruptedException {
     BackendAnswer page =
         pages.read(
-            BackendRequest.of("GET", ImportHold.LISTING, new Headers(), "-")
+            BackendRequest.of("GET", Hold.LISTING, new Headers(), "-")
                 .withQuery(ListingPart.first(1).withPrefix(prefix).query()),
             false);
     if (page.isSuccess()) {
       return ListedRows.page(page.body(), MAX_PAGE_BYTES).stream()
           .findFirst()
-          .map(row -> ImportHold.parse(row.name()));
+          .map(row -> Hold.parse(row.name()));
     }
     page.discard();
     if (page.status() != 404) {

@@ -11,8 +11,8 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.jobs.inventory.Reports;
 import org.martlet.jobs.wiring.Jobs;
 import org.martlet.storageservice.ObjectLayers;
-import org.martlet.storageservice.copy.Imports;
 import org.martlet.storageservice.hashes.HashOpener;
+import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.object.PolicyCopier;
 import org.martlet.storageservice.wiring.StorageService;
@@ -59,8 +59,8 @@ public final class NodeStorage implements AutoCloseable {
         .transition(object, version.version(), version.data(), Optional.of(storageClass), budget);
   }
 
-  public Imports imports() {
-    return open().service.imports();
+  public Holds holds() {
+    return open().service.holds();
   }
 
   public PolicyCopier copier() {

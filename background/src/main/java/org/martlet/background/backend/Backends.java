@@ -269,6 +269,9 @@ public final class Backends {
             + PercentCoding.encodePath(place.path().toString());
     String target = query.isEmpty() ? path : path + "?" + query;
     Headers all = headers.copy().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
+    if (place.path().object() == null) {
+      all.set(BackendHeaders.KNOWS_COPIES, "true");
+    }
     return usable(device, transport.send(device, new Request(method, target, all, body)));
   }
 

@@ -223,6 +223,8 @@ public final class BackendClient {
     headers.set(BackendHeaders.TRANSACTION, request.transactionId());
     if (!reads(request.method())) {
       CommandCodec.hideFromOldServers(headers);
+    } else if (request.path().object() == null) {
+      headers.set(BackendHeaders.KNOWS_COPIES, "true");
     }
     headers.set(BackendHeaders.REPLICA_INDEX, slot);
     return new Request(request.method(), target, headers, request.body().get());

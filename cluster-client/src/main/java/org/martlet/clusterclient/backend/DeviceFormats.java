@@ -1,5 +1,6 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -48,22 +49,27 @@ public final class DeviceFormats {
         .min();
   }
 
-  /// The addresses of storage servers that answer, and are of a release before format 5. Those with
-  /// only listings have no format to tell.
-  public List<String> ofEarlierReleases() {
-    Map<String, CompletableFuture<Boolean>> servers = new TreeMap<>();
+  /// What a storage server runs.
+  public enum Release {
+    /// One before format 5.
+    EARLIER,
+    PRESENT,
+    /// It does not answer.
+    UNKNOWN
+  }
+
+  /// Of all storage servers, by their addresses. Those with only listings have no format to tell.
+  public Map<String, Release> releases() {
+    Map<String, CompletableFuture<Release>> servers = new TreeMap<>();
     Stream.concat(
             rings.ofObjectServers().values().stream(),
             Stream.of(rings.container(), rings.account()))
         .flatMap(ring -> ring.current().devices().stream())
-        .forEach(device -> servers.computeIfAbsent(device.address(), first -> isEarlier(device)));
-    return servers.entrySet().stream()
-        .filter(one -> one.getValue().join())
-        .map(Map.Entry::getKey)
-        .toList();
+        .forEach(device -> servers.computeIfAbsent(device.address(), first -> releaseOf(device)));
+    return new TreeMap<>(Maps.transformValues(servers, CompletableFuture::join));
   }
 
-  private CompletableFuture<Boolean> isEarlier(RingDevice device) {
+  private CompletableFuture<Release> releaseOf(RingDevice device) {
     BackendNode node = new BackendNode(device, new PartitionId(0), false);
     return client
         .sendToServer(node, "GET", JobStatus.PATH, Body.empty(), "-")
@@ -71,10 +77,12 @@ public final class DeviceFormats {
         .thenApply(
             response -> {
               response.body().close();
-              return response.status() == 400 || response.status() == 404;
+              return response.status() == 400 || response.status() == 404
+                  ? Release.EARLIER
+                  : response.isSuccess() ? Release.PRESENT : Release.UNKNOWN;
             })
-        .exceptionally(silent -> false)
-        .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        .exceptionally(silent -> Release.UNKNOWN)
+        .completeOnTimeout(Release.UNKNOWN, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /// Whether most primaries of a name have at least this format. It waits for no device that

@@ -153,14 +153,18 @@ public final class MajorityPages implements ListingPages {
         return Optional.empty();
       }
       try {
-        // Deleted rows of any age hide the names of an import's source.
-        boolean isImporting =
+        // Deleted rows of any age hide the names of an import's source, and mirrors send them.
+        boolean isHeld =
             poll.replies().stream()
-                .map(reply -> reply.head().headers().getOr(ListingAttributes.IMPORT, ""))
-                .anyMatch(ListingAttributes::isOpenImport);
+                .map(reply -> reply.head().headers())
+                .anyMatch(
+                    told ->
+                        told.names().stream()
+                            .anyMatch(
+                                name -> ListingAttributes.meansCopies(name, told.getOr(name, ""))));
         RowExchange.Terms terms =
             new RowExchange.Terms(
-                isImporting ? Timestamp.ZERO : cluster.reclaimedBefore(),
+                isHeld ? Timestamp.ZERO : cluster.reclaimedBefore(),
                 () -> nanosLeft() > 0,
                 (rows, bytes) -> copiedRows.add(rows));
         Optional<Reply> page = new Reconciliation(members, poll, terms, patience).run(span);

@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 import org.martlet.common.model.Timestamp;
 
-/// What a node knows about the imports for which deletions must be remembered. An old reading is
-/// safe: an import that it lacks has begun after it.
+/// What a node knows about the imports and mirrors for which deletions must be remembered. An old
+/// reading is safe: a hold that it lacks has begun after it.
 ///
 /// - Source: `docs/internals/tombstones.md`.
 ///
 /// @param readAt when the reading began
-/// @param heldSince the beginning of the earliest import that holds deletions
+/// @param heldSince the earliest hold
 public record Horizon(Instant readAt, Optional<Instant> heldSince) {
   /// Before the first reading.
   public static final Horizon UNKNOWN = new Horizon(Instant.EPOCH, Optional.empty());
@@ -24,7 +24,7 @@ public record Horizon(Instant readAt, Optional<Instant> heldSince) {
     return Timestamp.of(Comparators.max(limit, Instant.EPOCH));
   }
 
-  /// Whether an import may have written records lately.
+  /// Whether an import or a mirror may have written records lately.
   public boolean mayBeHeld() {
     return heldSince.isPresent() || equals(UNKNOWN);
   }

@@ -3,7 +3,10 @@ package org.martlet.common.mirror;
 import com.google.common.base.Preconditions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
@@ -49,5 +52,17 @@ public record Inflow(String bucketId, String mirror, Timestamp begun) {
   /// The value of its setting.
   public String text() {
     return bucketId + " " + mirror + " " + begun;
+  }
+
+  /// The name of the setting with [#completeUntil].
+  public String progressName() {
+    return ListingAttributes.RECEIVED + bucketId;
+  }
+
+  /// The source has sent all that it had with earlier clocks; zero before its first walk.
+  public Timestamp completeUntil(Function<String, @Nullable String> settings) {
+    return Optional.ofNullable(settings.apply(progressName()))
+        .map(Timestamp::parse)
+        .orElse(Timestamp.ZERO);
   }
 }

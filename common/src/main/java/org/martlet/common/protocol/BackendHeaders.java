@@ -327,6 +327,9 @@ public final class BackendHeaders {
   /// Names a proxy process. A HEAD with it takes a lease; a change with it gets [#LEASE_WAIT].
   public static final String LEASE_HOLDER = "X-Backend-Lease-Holder";
 
+  /// On the HEAD of a container: the sender knows imports and mirrors.
+  public static final String KNOWS_COPIES = "X-Backend-Knows-Copies";
+
   /// On the response to a change: the milliseconds for which other proxies' leases still run.
   public static final String LEASE_WAIT = "X-Backend-Lease-Wait";
 

@@ -37,6 +37,9 @@ public final class ListingAttributes {
   /// The mirrors that send to a bucket: the beginning of their names.
   public static final String INFLOW = CONTAINER + "Inflow-";
 
+  /// The same for how far each of them has got.
+  public static final String RECEIVED = CONTAINER + "Received-";
+
   /// The name by which the other ends of its mirrors know a bucket.
   public static final String BUCKET_ID = CONTAINER + "Bucket-Id";
 
@@ -115,5 +118,13 @@ public final class ListingAttributes {
   /// open.
   public static boolean isOpenImport(String record) {
     return !record.isEmpty() && !record.startsWith("ENDED ");
+  }
+
+  /// Whether a container with this setting sends or receives copies.
+  public static boolean meansCopies(String name, String value) {
+    boolean isMirror = name.length() == MIRROR.length() + 1 && FieldName.startsWith(name, MIRROR);
+    return name.equalsIgnoreCase(IMPORT)
+        ? isOpenImport(value)
+        : !value.isEmpty() && (isMirror || FieldName.startsWith(name, INFLOW));
   }
 }

@@ -228,8 +228,19 @@ final class ContainerVerbs implements Verbs {
     ListingState state = containers(call).state(id);
     Headers headers =
         Answers.withClocks(call.fields().get(BackendHeaders.CLOCKS_OF), state, existing(state));
+    if (!call.fields().isTrue(BackendHeaders.KNOWS_COPIES)) {
+      headers.forEach(ContainerVerbs::mustSuitEarlierReleases);
+    }
     ListingAnswer.addSpanDigest(call, id, listingLimit, headers);
     return Response.empty(204, headers.set("Content-Type", format.contentType()));
+  }
+
+  /// No list has all proxies, but each needs the settings before it touches an object. Unlike 503,
+  /// this status does not make it avoid the device.
+  private static void mustSuitEarlierReleases(String setting, String value) {
+    if (ListingAttributes.meansCopies(setting, value)) {
+      throw new Refused(501, "The container is imported or replicated: upgrade this proxy");
+    }
   }
 
   private Response get(Call call, ListingId id) throws ListingFault {

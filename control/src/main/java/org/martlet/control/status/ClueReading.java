@@ -19,7 +19,7 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Pending;
 import org.martlet.control.recon.NodeReport;
 import org.martlet.control.recon.ProxyPage;
-import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// Collects the [Clues] from the answers of a survey.
@@ -27,7 +27,7 @@ record ClueReading(Survey survey, Cluster cluster) {
   /// Operators paste a path into a shell, and a server may say anything.
   private static final String HARMLESS_PATH = "/[A-Za-z0-9/._@+=:,-]{1,200}";
 
-  Clues clues(List<ClusterStatus.Device> devices, Optional<ImportHold> oldestImport) {
+  Clues clues(List<ClusterStatus.Device> devices, Optional<Hold> oldestImport) {
     Optional<Layout> layout = cluster.layout();
     return new Clues(
         silences(),

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.control.recon.NodeReport;
-import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
@@ -28,7 +28,7 @@ public record Clues(
     List<List<ClusterStatus.Device>> together,
     List<String> pending,
     Remedies remedies,
-    Optional<ImportHold> oldestImport) {
+    Optional<Hold> oldestImport) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -7,7 +7,7 @@ import org.martlet.common.job.JobStatus;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
 import org.martlet.control.status.JobSurvey.Line;
-import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.hold.Hold;
 
 /// Paused and failed jobs. They are notes, since an operator may leave one for good, and a tenant
 /// can make one fail. A paused service is a warning; replication has its own.
@@ -28,18 +28,18 @@ final class JobWarnings {
         .forEach(line -> add(line.job(), Level.NOTE, "jobs", found));
   }
 
-  static void findLongImport(ImportHold oldest, Duration limit, Instant now, Findings found) {
-    Duration open = Duration.between(oldest.begun().toInstant(), now);
+  static void findLongImport(Hold oldest, Duration limit, Instant now, Findings found) {
+    Duration open = Duration.between(oldest.since().toInstant(), now);
     if (open.compareTo(limit) > 0) {
       found.add(
           Problem.IMPORT_OPEN,
           Level.WARNING,
           "jobs",
           "the import from %s has been open for %s: the cluster keeps all tombstones, and the lifecycle rules of its buckets rest"
-              .formatted(oldest.remote(), Words.duration(open.toSeconds())),
+              .formatted(oldest.holder(), Words.duration(open.toSeconds())),
           Remedy.anywhere(
               "if it needs longer, raise import_warning in [health] of cluster.toml. Otherwise give it up with martlet import cancel, or finish it",
-              "martlet import finish " + quoted(oldest.remote())));
+              "martlet import finish " + quoted(oldest.holder())));
     }
   }
 

@@ -13,7 +13,7 @@ import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.ListingPart;
-import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.hold.Hold;
 import tools.jackson.core.JacksonException;
 
 /// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
@@ -22,7 +22,7 @@ import tools.jackson.core.JacksonException;
 /// @param asked the devices of listings that answer
 record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   private static final List<String> ACCOUNTS =
-      List.of(".users", ".inventories", ".encryption", ".moves", ".imports");
+      List.of(".users", ".inventories", ".encryption", ".moves", ".imports", ".mirrors");
   private static final int MAX_CONTAINERS = 10;
   private static final int MAX_BYTES = 64 << 10;
 
@@ -46,13 +46,12 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   }
 
   /// The earliest import that is open; empty if no server tells of one.
-  Optional<ImportHold> oldestImport() {
-    Response page =
-        nodes.list(ImportHold.LISTING, ListingPart.first(1).withPrefix(ImportHold.OPEN), asked);
+  Optional<Hold> oldestImport() {
+    Response page = nodes.list(Hold.LISTING, ListingPart.first(1).withPrefix(Hold.OPEN), asked);
     try {
       return ListedRows.page(page.body(), MAX_BYTES).stream()
           .findFirst()
-          .map(row -> ImportHold.parse(row.name()));
+          .map(row -> Hold.parse(row.name()));
     } catch (HttpFault | JacksonException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -169,7 +169,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     HorizonWatch horizon =
         new HorizonWatch(
             Backends.over(cluster.view(runtime.clock()), wire, runtime.clock()),
-            storage::imports,
+            storage::holds,
             replication.reclaimPause(),
             runtime.clock());
     Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator, horizon);

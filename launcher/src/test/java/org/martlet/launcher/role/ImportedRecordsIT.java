@@ -60,7 +60,8 @@ import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
-import org.martlet.storageservice.copy.ImportHold;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// What the background work of real devices does with new records whose clocks are years old, and
@@ -344,7 +345,7 @@ class ImportedRecordsIT extends NodeCase {
     assertThat(rows(bucket)).containsExactly("during");
     assertThat(status().path("warnings").toString()).doesNotContain("IMPORT_OPEN");
     String expiry =
-        head(devices.place(in(ImportHold.LISTING, "ended/" + hold), 0))
+        head(devices.place(in(Hold.LISTING, "ended/" + hold), 0))
             .attributes()
             .get(Attributes.DELETE_AT);
     assertThat(
@@ -364,7 +365,7 @@ class ImportedRecordsIT extends NodeCase {
     try (var watch =
         new HorizonWatch(
             devices,
-            service::imports,
+            service::holds,
             Duration.ZERO,
             InstantSource.offset(runtime.clock(), Duration.ofHours(2)))) {
       watch.read();
@@ -504,7 +505,10 @@ class ImportedRecordsIT extends NodeCase {
     var containers = new RingHolder(Ring.of(1, List.of(earlier), new int[][] {{0, 0}}, 1));
     var rings = new ClusterRings(cluster.accountRing(), containers, Map.of());
 
-    assertThat(new DeviceFormats(rings, devices.cluster().client()).ofEarlierReleases())
-        .containsExactly(earlier.address());
+    var holds =
+        new Holds(
+            service.containers(), holds(), new DeviceFormats(rings, devices.cluster().client()));
+    assertThatThrownBy(holds::mustBeRespected)
+        .hasMessageContaining(earlier.address() + " runs an earlier release");
   }
 }

@@ -1,23 +1,21 @@
 package org.martlet.storageservice.copy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.martlet.clusterclient.backend.DeviceFormats;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.policy.Action;
@@ -28,20 +26,14 @@ import org.martlet.storageservice.policy.Action;
 /// - Threads: any; blocks.
 public final class Imports {
   private final Containers containers;
-  private final SmallObjects holds;
-  private final DeviceFormats servers;
+  private final Holds holds;
   private final Predicate<BucketImport> hasAcls;
 
-  /// @param holds the container of the [ImportHold]s
   /// @param hasAcls whether the objects of a source may have ACLs
-  public Imports(
-      Containers containers,
-      SmallObjects holds,
-      DeviceFormats servers,
-      Predicate<BucketImport> hasAcls) {
+  public Imports(Containers containers, Holds holds, Predicate<BucketImport> hasAcls) {
     this.hasAcls = hasAcls;
     this.holds = holds;
-    this.servers = servers;
+
     this.containers = containers;
   }
 
@@ -84,34 +76,17 @@ public final class Imports {
           ? open
           : store(caller, bucket, open.in(state));
     }
-    mustBeUpgraded();
+    // An import opens thousands of buckets, and each could wait for a silent server.
+    if (holds.earliest(Hold.OPEN, 1).isEmpty()) {
+      holds.mustBeRespected();
+    }
     Timestamp floor = known.isPresent() ? known.get().floor() : containers.creation(caller, bucket);
     boolean lockable =
         known.map(BucketImport::lockable).orElse(ObjectLockConfiguration.of(container).isPresent());
     var record =
         new BucketImport(state, remote, account, name, Timestamp.of(caller.at()), floor, lockable);
-    holds.write(ImportHold.of(bucket, record).name(ImportHold.OPEN), new byte[0], Optional.empty());
+    holds.add(Hold.of(bucket, record));
     return store(caller, bucket, record);
-  }
-
-  /// Only a cluster's first import asks the servers: a finalized cluster cannot go back.
-  private void mustBeUpgraded() {
-    if (containers.known(ImportHold.LISTING).exists()) {
-      return;
-    }
-    List<String> earlier = servers.ofEarlierReleases();
-    if (!earlier.isEmpty()) {
-      throw new Failure(
-          Failure.Kind.CONFLICT,
-          "The server %s runs an earlier release, which cannot import. Upgrade all servers, and run martlet finalize."
-              .formatted(earlier.getFirst()));
-    }
-    if (servers.oldest().orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE))
-        < DeviceIdentity.SCALE_FORMAT) {
-      throw new Failure(
-          Failure.Kind.CONFLICT,
-          "Disks have the format of an earlier release, which cannot import. Upgrade all servers, and run martlet finalize.");
-    }
   }
 
   /// Gives an open import another state. An ended one can only be ended again.
@@ -124,18 +99,9 @@ public final class Imports {
             .orElseThrow(() -> noImport(bucket));
     BucketImport changed = store(caller, bucket, known.in(state));
     if (!changed.isOpen()) {
-      release(ImportHold.of(bucket, changed), caller.at());
+      holds.release(Hold.of(bucket, changed), caller.at());
     }
     return changed;
-  }
-
-  /// Lets a hold end in a day, unless its import is open.
-  public void release(ImportHold hold, Instant now) throws InterruptedException {
-    if (of(hold.bucket()).filter(hold::isNeededBy).isEmpty()) {
-      holds.write(
-          hold.name(ImportHold.ENDED), new byte[0], Optional.of(now.plus(ImportHold.AFTER_END)));
-      holds.delete(hold.name(ImportHold.OPEN));
-    }
   }
 
   private void mustHaveNoCopies(Caller caller, ObjectPath bucket, BucketImport earlier)

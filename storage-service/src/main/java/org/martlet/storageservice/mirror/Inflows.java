@@ -1,7 +1,9 @@
 package org.martlet.storageservice.mirror;
 
+import com.google.common.collect.Comparators;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Inflow;
@@ -12,15 +14,21 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 
 /// What a bucket keeps about the mirrors that send to it. The caller of this class checks the
 /// rights.
 ///
 /// - Errors: a [Failure].
 /// - Threads: any; blocks.
-public record Inflows(Containers containers) {
+public record Inflows(Containers containers, Holds holds) {
   /// The most sources of one bucket.
   private static final int MAX = 16;
+
+  /// These bound the holds that a source can cause.
+  private static final Duration LEAST_STEP = Duration.ofHours(1);
+  private static final Duration LONGEST_WALK = Duration.ofDays(365);
 
   public List<Inflow> of(ObjectPath bucket) {
     return containers.known(bucket).mirrors().inflows();
@@ -51,16 +59,28 @@ public record Inflows(Containers containers) {
       throw new Failure(
           Failure.Kind.INVALID, "The destination receives from " + MAX + " buckets already.");
     }
-    containers.update(caller, bucket, Headers.of(inflow.name(), inflow.text()));
+    holds.mustBeRespected();
+    holds.add(Hold.of(bucket, inflow, Timestamp.of(caller.at())));
+    containers.update(
+        caller, bucket, Headers.of(inflow.name(), inflow.text(), inflow.progressName(), ""));
   }
 
-  /// Keeps this cluster's tombstones from a clock on, which the source has chosen.
+  /// Keeps this cluster's tombstones from a clock on, which the source has chosen. It only moves
+  /// forward, and not past the present.
   public void hold(Caller caller, ObjectPath bucket, Inflow inflow, Timestamp since)
-      throws InterruptedException {}
+      throws InterruptedException {
+    Timestamp until = Comparators.min(since, Timestamp.of(caller.at()));
+    Timestamp known = inflow.completeUntil(containers.known(bucket)::header);
+    if (until.toInstant().isAfter(known.toInstant().plus(LEAST_STEP))
+        && until.toInstant().isAfter(caller.at().minus(LONGEST_WALK))) {
+      holds.add(Hold.of(bucket, inflow, until));
+      containers.update(caller, bucket, Headers.of(inflow.progressName(), until.internal()));
+    }
+  }
 
   /// Refuses further copies of a mirror.
   public void end(Caller caller, ObjectPath bucket, Inflow inflow) throws InterruptedException {
-    containers.update(caller, bucket, Headers.of(inflow.name(), ""));
+    containers.update(caller, bucket, Headers.of(inflow.name(), "", inflow.progressName(), ""));
   }
 
   /// Decides whether sources may remove versions here, and weaken locks. No source can ask for

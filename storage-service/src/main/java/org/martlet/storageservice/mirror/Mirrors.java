@@ -24,6 +24,8 @@ import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +45,14 @@ public final class Mirrors {
   private final Containers containers;
   private final Mirroring mirroring;
   private final SmallObjects index;
+  private final Holds holds;
   private final RandomGenerator random;
 
-  public Mirrors(Mirroring mirroring, SmallObjects index, RandomGenerator random) {
+  public Mirrors(Mirroring mirroring, SmallObjects index, Holds holds, RandomGenerator random) {
     this.containers = mirroring.containers();
     this.mirroring = mirroring;
     this.index = index;
+    this.holds = holds;
     this.random = random;
   }
 
@@ -202,7 +206,15 @@ public final class Mirrors {
 
   private Mirror open(Caller caller, ObjectPath bucket, Mirror mirror)
       throws SourceFault, InterruptedException {
+    boolean begins =
+        find(bucket, mirror.id()).filter(old -> old.round() == mirror.round()).isEmpty();
+    if (begins) {
+      holds.mustBeRespected();
+    }
     Mirror opened = mirror.withTargetId(mirroring.to(mirror).open(caller, bucket, mirror));
+    if (begins) {
+      holds.add(Hold.of(bucket, mirror, Timestamp.of(caller.at())));
+    }
     index.write(Listed.of(bucket, mirror).name(), new byte[0], Optional.empty());
     return opened;
   }
@@ -264,6 +276,9 @@ public final class Mirrors {
   /// Sets [Mirror#completeUntil]. It does not count if the mirror has been resynced meanwhile.
   public void advance(Caller caller, ObjectPath bucket, Mirror mirror, Timestamp until)
       throws InterruptedException {
+    if (until.isAfter(mirror.begun())) {
+      holds.add(Hold.of(bucket, mirror, until));
+    }
     containers.update(
         caller,
         bucket,

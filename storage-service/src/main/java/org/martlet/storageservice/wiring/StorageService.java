@@ -26,6 +26,7 @@ import org.martlet.clusterclient.fragment.FragmentTools;
 import org.martlet.clusterclient.fragment.FragmentWriter;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.clusterclient.listing.MajorityPages;
+import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -46,15 +47,18 @@ import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.copy.Copies;
 import org.martlet.storageservice.copy.ForeignIds;
-import org.martlet.storageservice.copy.ImportHold;
 import org.martlet.storageservice.copy.Imports;
 import org.martlet.storageservice.copy.Pins;
 import org.martlet.storageservice.copy.StoredForeignIds;
 import org.martlet.storageservice.hashes.OpenedPages;
+import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.keystore.KeyMeters;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.mirror.Destination;
 import org.martlet.storageservice.mirror.Inflows;
+import org.martlet.storageservice.mirror.MirrorGaps;
+import org.martlet.storageservice.mirror.MirrorRefusals;
 import org.martlet.storageservice.mirror.Mirroring;
 import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.object.BodyPolicies;
@@ -221,21 +225,34 @@ public record StorageService(
 
   /// The records of the buckets' imports.
   public Imports imports() {
-    return new Imports(
-        containers,
-        own.in(Pins.ACCOUNT, ImportHold.CONTAINER),
-        storage.formats(),
-        attachments::mayHaveAcls);
+    return new Imports(containers, holds(), attachments::mayHaveAcls);
+  }
+
+  /// What keeps the cluster's tombstones for imports and mirrors.
+  public Holds holds() {
+    return new Holds(containers, own.in(Hold.ACCOUNT, Hold.CONTAINER), storage.formats());
+  }
+
+  /// Asks for walks where the queues of mirrors have lost entries.
+  public MirrorGaps mirrorGaps() {
+    return new MirrorGaps(
+        own.in(Mirrors.ACCOUNT, "gaps"), bucket -> containers.known(bucket).mirrors().all());
+  }
+
+  /// What mirrors cannot send.
+  public MirrorRefusals mirrorRefusals() {
+    return new MirrorRefusals(own.in(Mirrors.ACCOUNT, "refusals", MirrorFinding.MAX_DOCUMENT));
   }
 
   /// The records of the buckets' mirrors.
   public Mirrors mirrors() {
-    return new Mirrors(mirroring(), own.in(Mirrors.ACCOUNT, Mirrors.CONTAINER), new SecureRandom());
+    return new Mirrors(
+        mirroring(), own.in(Mirrors.ACCOUNT, Mirrors.CONTAINER), holds(), new SecureRandom());
   }
 
   /// The records of the mirrors that send to this cluster.
   public Inflows inflows() {
-    return new Inflows(containers);
+    return new Inflows(containers, holds());
   }
 
   /// Sends versions to the destinations of mirrors.

@@ -1,0 +1,93 @@
+package org.martlet.storageservice.hold;
+
+import com.google.common.base.Preconditions;
+import java.util.Optional;
+import org.martlet.common.mirror.Inflow;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.ContainerInfo;
+
+/// Keeps the cluster from forgetting deletions, for an import or a mirror of one bucket. It is an
+/// empty object whose name says everything, so the first row of a listing is the earliest hold.
+///
+/// - Shape: `docs/internals/disk-format.md`, "Imports" and "The walk of a mirror".
+///
+/// @param holder an import's remote; or `to:` or `from:`, and a mirror's id
+public record Hold(Timestamp since, String holder, ObjectPath bucket) {
+  public static final String ACCOUNT = ".imports";
+  public static final String CONTAINER = "holds";
+  public static final ObjectPath LISTING = ObjectPath.container(ACCOUNT, CONTAINER);
+
+  /// The prefix of those whose import may be open.
+  public static final String OPEN = "open/";
+
+  /// The prefix of those of mirrors from this cluster.
+  public static final String SENDING = "sending/";
+
+  /// The prefix of those of mirrors to this cluster.
+  public static final String RECEIVING = "receiving/";
+
+  /// The prefix of those that expire. Each is written before its first name is deleted, so read
+  /// these last.
+  public static final String ENDED = "ended/";
+
+  private static final String TO = "to:";
+  private static final String FROM = "from:";
+
+  public static Hold of(ObjectPath bucket, BucketImport record) {
+    return new Hold(record.begun(), record.remote(), bucket);
+  }
+
+  public static Hold of(ObjectPath bucket, Mirror mirror, Timestamp since) {
+    return new Hold(since, TO + mirror.id(), bucket);
+  }
+
+  public static Hold of(ObjectPath bucket, Inflow inflow, Timestamp since) {
+    return new Hold(since, FROM + inflow.mirror(), bucket);
+  }
+
+  /// @throws IllegalArgumentException if this is not the name of a hold
+  public static Hold parse(String name) {
+    String[] parts = name.split("/", -1);
+    Preconditions.checkArgument(parts.length == 5, "not the name of a hold: %s", name);
+    return new Hold(Timestamp.parse(parts[1]), parts[2], ObjectPath.container(parts[3], parts[4]));
+  }
+
+  String name() {
+    return name(holder.startsWith(TO) ? SENDING : holder.startsWith(FROM) ? RECEIVING : OPEN);
+  }
+
+  String name(String prefix) {
+    return prefix + since.internal() + "/" + holder + bucket;
+  }
+
+  /// Whether these settings of its bucket still need it. A mirror that has got past it has a later
+  /// one.
+  public boolean isNeededBy(ContainerInfo settings) {
+    if (holder.startsWith(TO)) {
+      return settings
+          .mirrors()
+          .find(holder.substring(TO.length()))
+          .filter(mirror -> !mirror.broken() && !mirror.completeUntil().isAfter(since))
+          .isPresent();
+    }
+    if (holder.startsWith(FROM)) {
+      return inflowIn(settings).isPresent();
+    }
+    return BucketImport.of(settings)
+        .filter(record -> record.isOpen() && record.begun().equals(since))
+        .isPresent();
+  }
+
+  /// The inflow that still needs it.
+  public Optional<Inflow> inflowIn(ContainerInfo settings) {
+    return settings.mirrors().inflows().stream()
+        .filter(
+            inflow ->
+                holder.equals(FROM + inflow.mirror())
+                    && !inflow.completeUntil(settings::header).isAfter(since))
+        .findAny();
+  }
+}

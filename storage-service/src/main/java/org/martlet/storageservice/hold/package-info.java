@@ -1,0 +1,7 @@
+/// The holds of imports and mirrors on the cluster's tombstones. The earliest one is the horizon.
+///
+/// Invariant: a hold is written before the setting that needs it, and ends a day after that.
+@NullMarked
+package org.martlet.storageservice.hold;
+
+import org.jspecify.annotations.NullMarked;
