@@ -16,6 +16,10 @@ zones:
   label: ""
   # The zone of each pod, beginning with the first. It must be the one that has the pod's volumes.
   ofPods: []
+# The same for the sites of a Kubernetes that spans several, with topology.kubernetes.io/region.
+regions:
+  label: ""
+  ofPods: []
 
 image:
   repository: martlet

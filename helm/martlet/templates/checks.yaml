@@ -18,12 +18,14 @@
 {{- end }}
 {{- end }}
 
-{{- with .Values.zones }}
+{{- range $key := list "zones" "regions" }}
+{{- with get $.Values $key }}
 {{- if and .label .ofPods }}
-{{- fail "zones has both label and ofPods: choose one" }}
+{{- fail (printf "%s has both label and ofPods: choose one" $key) }}
 {{- end }}
 {{- if and .ofPods (lt (len .ofPods) (int $.Values.replicas)) }}
-{{- fail (printf "zones.ofPods has %d names for %v pods: give one for each pod" (len .ofPods) $.Values.replicas) }}
+{{- fail (printf "%s.ofPods has %d names for %v pods: give one for each pod" $key (len .ofPods) $.Values.replicas) }}
+{{- end }}
 {{- end }}
 {{- end }}
 

@@ -3,7 +3,7 @@
 {{- $service := printf "%s.%s" $name .Release.Namespace }}
 {{- $disks := untilStep 1 (int (add1 .Values.disks.count)) 1 }}
 {{- $stopWait := include "martlet.stopWait" . }}
-{{- $zones := .Values.zones | default dict }}
+{{- $places := dict "zone" (.Values.zones | default dict) "region" (.Values.regions | default dict) }}
 {{- $fast := .Values.fast | default dict }}
 {{- $ownPods := dict "matchLabels" (include "martlet.serverLabels" . | fromYaml) }}
 # The pods' template does not depend on "replicas" or on what is declared: changing these restarts no pod.
@@ -52,11 +52,13 @@ spec:
             - bash
             - -c
             - |
-              {{- if $zones.ofPods }}
-              zones=({{ join " " $zones.ofPods }})
-              set -- "$@" "--zone=${zones[${POD##*-}]}"
-              {{- else if $zones.label }}
-              set -- "$@" "--zone=${ZONE:?the pod has no label {{ $zones.label }}: see Zones in docs/run/kubernetes.md}"
+              {{- range $kind, $from := $places }}
+              {{- if $from.ofPods }}
+              {{ $kind }}s=({{ join " " $from.ofPods }})
+              set -- "$@" "--{{ $kind }}={{ printf "${%ss[${POD##*-}]}" $kind }}"
+              {{- else if $from.label }}
+              set -- "$@" "--{{ $kind }}={{ printf "${%s" (upper $kind) }}:?the pod has no label {{ $from.label }}: see Zones in docs/run/kubernetes.md}"
+              {{- end }}
               {{- end }}
               if [ "$POD" = {{ $name }}-0 ]; then
                 export MARTLET_ACCESS_KEY_FILE=/secret/AWS_ACCESS_KEY_ID MARTLET_SECRET_KEY_FILE=/secret/AWS_SECRET_ACCESS_KEY
@@ -78,8 +80,10 @@ spec:
             {{- end }}
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            {{- with $zones.label }}
-            - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}}
+            {{- range $kind, $from := $places }}
+            {{- with $from.label }}
+            - {name: {{ upper $kind }}, valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}}
+            {{- end }}
             {{- end }}
             {{- include "martlet.env" . | nindent 12 }}
             - {name: MARTLET_MEMORY, value: {{ include "martlet.memory" . }}}

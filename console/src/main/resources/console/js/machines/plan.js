@@ -16,7 +16,8 @@ import { capital, command, Facts } from './parts.js';
  * @typedef {{act: 'drain' | 'drop' | 'keep', machine: string, disk: string}} Wish
  * @typedef {{revision: number, changes: string[], obstacles: string[], steps: number, bytes: number, seconds: number,
  *   lost_share: number, meanwhile: string, replicas: number, room_bytes: number, machines: Member[],
- *   erasure: {scheme: string, room_bytes: number}[], failure_of: Record<string, {text: string}>}} Plan
+ *   erasure: {scheme: string, room_bytes: number}[], failure_of: Record<string, {text: string}>, advice?: string[],
+ *   losses?: {kind: string, name: string, failure: {text: string}}[]}} Plan
  * @typedef {{cluster: Cluster, wish?: Wish, onBegun?: () => void}} Props
  */
 
@@ -59,6 +60,8 @@ const Forecast = ({ plan }) => html`<${Facts} rows=${{
       + plan.erasure.map(one => `, or ${sizeText(one.room_bytes)} with erasure coding ${one.scheme}`).join(''),
     ...Object.fromEntries(Object.entries(plan.failure_of)
       .map(([what, one]) => [`If one ${what.replace('_and_', ' is dead and one ')} stops later`, one.text])),
+    ...Object.fromEntries((plan.losses ?? []).map(one => [`Without the ${one.kind} ${one.name}`, one.failure.text])),
+    ...plan.advice && { 'To bear that': plan.advice.join('; ') },
   }} />
   <details><summary>The disks afterwards</summary>
     <${WideTable} label="The disks afterwards" heads=${['Machine', 'Disk', 'Size', 'Of all objects']}

@@ -113,6 +113,19 @@ class HelmChartIT {
   }
 
   @Test
+  void andSoItGetsItsRegion() {
+    assertThat(succeeds(helm("template", "regions=null"))).doesNotContain("--region");
+    assertThat(succeeds(helm("template", "regions.label=topology.kubernetes.io/region")))
+        .contains(
+            "--region=${REGION:?", "name: REGION,", "labels['topology.kubernetes.io/region']");
+    assertThat(succeeds(helm("template", "replicas=3,regions.ofPods={a,b,c},zones.label=rack")))
+        .contains("regions=(a b c)", "--region=${regions[${POD##*-}]}", "--zone=${ZONE:?");
+    assertThat(helm("template", "replicas=3,regions.ofPods={a,b}").output())
+        .contains("regions.ofPods has 2 names for 3 pods");
+    assertThat(helm("template", "regions.ofPods={a b}").exitCode()).isNotZero();
+  }
+
+  @Test
   void openShiftCanChooseTheUser() {
     String values =
         "podSecurityContext.runAsUser=null,podSecurityContext.runAsGroup=null,"

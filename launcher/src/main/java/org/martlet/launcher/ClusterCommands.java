@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import org.martlet.cli.change.AdoptCommand;
 import org.martlet.cli.change.ApplyCommand;
 import org.martlet.cli.change.MayStopCommand;
+import org.martlet.cli.change.PlaceCommand;
 import org.martlet.cli.change.RemoveCommand;
 import org.martlet.cli.change.ShowCommand;
 import org.martlet.cli.options.CommandGroup;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
       ApplyCommand.class,
       MayStopCommand.class,
       RemoveCommand.class,
+      PlaceCommand.class,
       ReaddressCommand.class,
       BackupCommand.class,
       RestoreCommand.class,

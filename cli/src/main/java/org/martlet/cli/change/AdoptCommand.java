@@ -27,6 +27,7 @@ import org.martlet.control.layout.Adoption;
 import org.martlet.control.layout.Disk;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
+import org.martlet.control.layout.Location;
 import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Pending;
 import org.martlet.control.layout.Ports;
@@ -179,8 +180,11 @@ public final class AdoptCommand extends LayoutCommand {
                 server.host(),
                 known.map(Member::ports).orElseGet(() -> new Ports(port, port + 1, port + 2)),
                 known.flatMap(Member::proxy),
-                zone.isEmpty() ? known.map(member -> member.zone().name()).orElse("") : zone,
+                zone,
                 disks));
+    if (!zone.isEmpty()) {
+      with = new Location(Optional.of(zone), Optional.empty()).applyTo(with, server);
+    }
     return weight == null ? with : with.weighing(server, weight);
   }
 

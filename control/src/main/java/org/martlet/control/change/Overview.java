@@ -10,6 +10,7 @@ import org.martlet.common.erasure.Scheme;
 import org.martlet.control.api.LayoutReport;
 import org.martlet.control.layout.AddedPolicy;
 import org.martlet.control.layout.Disk;
+import org.martlet.control.layout.DomainLoss;
 import org.martlet.control.layout.FiveReplicas;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
@@ -27,9 +28,17 @@ public record Overview(Layout layout) {
   /// Adds a table of the disks.
   public void machines(Sheet sheet) {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("machine", "zone", "disk", "size", "of all objects"));
+    rows.add(
+        List.of(
+            "machine",
+            layout.hasRegions() ? "region/zone" : "zone",
+            "disk",
+            "size",
+            "of all objects"));
     for (Member member : layout.members()) {
-      String zone = member.zone().name().isEmpty() ? "its own" : member.zone().name();
+      String zone =
+          regionOf(member).map(region -> region + "/").orElse("")
+              + (member.zone().name().isEmpty() ? "its own" : member.zone().name());
       if (member.disks().isEmpty()) {
         rows.add(List.of(member.name(), zone, "-", "-", "-"));
       }
@@ -41,11 +50,25 @@ public record Overview(Layout layout) {
     sheet.table(rows);
   }
 
+  private Optional<String> regionOf(Member member) {
+    return layout.hasRegions() ? Optional.of(member.zone().regionLabel()) : Optional.empty();
+  }
+
   public Map<String, String> facts() {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("replicas", Pending.number(layout.objects().replicas()));
     facts.put("room for", Words.size(layout.room(layout.objects())) + " of objects");
-    outages().forEach((what, outage) -> facts.put("if a " + what + " fails", outage.inWords()));
+    List<DomainLoss> losses = DomainLoss.all(layout);
+    outages(losses)
+        .forEach(
+            (what, outage) -> {
+              facts.put("if a " + what + " fails", outage.inWords());
+              losses.stream()
+                  .filter(loss -> loss.kind().word().equals(what))
+                  .forEach(
+                      loss -> facts.put("  " + what + " " + loss.name(), loss.outage().inWords()));
+            });
+    facts.put("to bear that", String.join("; ", DomainLoss.advice(layout)));
     if (FiveReplicas.suit(layout)) {
       facts.putAll(diskAndMachine());
     }
@@ -115,13 +138,13 @@ public record Overview(Layout layout) {
         scheme.toString(), offer.room(), scheme.parity(), offer.machines());
   }
 
-  private Map<String, Outage> outages() {
+  private Map<String, Outage> outages(List<DomainLoss> losses) {
     Map<String, Outage> outages = new LinkedHashMap<>();
     outages.put("disk", Outage.ofDisk(layout));
     outages.put("machine", Outage.ofMachine(layout));
-    if (layout.members().stream().map(Member::zone).distinct().count() < layout.members().size()) {
-      outages.put("zone", Outage.ofZone(layout));
-    }
+    losses
+        .reversed()
+        .forEach(loss -> outages.merge(loss.kind().word(), loss.outage(), Outage::max));
     return outages;
   }
 
@@ -145,6 +168,7 @@ public record Overview(Layout layout) {
         member.endpoint().toString(),
         member.presence(),
         member.zone().name(),
+        regionOf(member),
         member.disks().stream().map(disk -> disk(member, disk)).toList());
   }
 
@@ -155,7 +179,8 @@ public record Overview(Layout layout) {
   }
 
   LayoutReport.Figures figures() {
-    Map<String, Outage> outages = outages();
+    List<DomainLoss> losses = DomainLoss.all(layout);
+    Map<String, Outage> outages = outages(losses);
     if (FiveReplicas.suit(layout)) {
       outages.put("disk_and_machine", Outage.ofDiskAndMachine(layout));
     }
@@ -164,7 +189,11 @@ public record Overview(Layout layout) {
         layout.room(layout.objects()),
         fragmentRings().stream().map(this::erasure).toList(),
         offer().map(Overview::offer),
-        Maps.transformValues(outages, Overview::failure));
+        Maps.transformValues(outages, Overview::failure),
+        losses.stream()
+            .map(one -> new LayoutReport.Loss(one.kind().word(), one.name(), failure(one.outage())))
+            .toList(),
+        DomainLoss.advice(layout));
   }
 
   private LayoutReport.Erasure erasure(LayoutRing ring) {
@@ -177,6 +206,7 @@ public record Overview(Layout layout) {
   }
 
   private static LayoutReport.Failure failure(Outage one) {
-    return new LayoutReport.Failure(one.withoutMajority(), one.withoutReplica(), one.inWords());
+    return new LayoutReport.Failure(
+        one.withoutMajority(), one.withoutReplica(), one.withoutNewest(), one.inWords());
   }
 }

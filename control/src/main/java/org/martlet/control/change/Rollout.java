@@ -19,6 +19,7 @@ import org.martlet.control.cluster.Progress;
 import org.martlet.control.layout.AddedPolicy;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
+import org.martlet.control.layout.Location;
 import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Pending;
 import org.martlet.control.layout.Presence;
@@ -107,6 +108,7 @@ public final class Rollout {
       obstacles.addAll(older(look));
     }
     plan.lackOfRoom().ifPresent(obstacles::add);
+    Location.lack(layout).ifPresent(obstacles::add);
     return obstacles.stream().distinct().toList();
   }
 

@@ -144,10 +144,21 @@ public final class Adoption {
         before
             .map(Member::zone)
             .filter(zone -> zone.region() == place.region() && zone.number() == place.zone())
-            .orElse(
-                new Zone("r" + place.region() + "z" + place.zone(), place.region(), place.zone())),
+            .orElse(zoneOf(place)),
         before.map(Member::presence).orElse(Presence.STAYING),
         Stream.concat(placed, waiting).toList());
+  }
+
+  private Zone zoneOf(Place place) {
+    Optional<String> region =
+        known.stream()
+            .flatMap(layout -> layout.members().stream())
+            .map(Member::zone)
+            .filter(zone -> zone.region() == place.region())
+            .findFirst()
+            .flatMap(Zone::regionName);
+    return new Zone(
+        "r" + place.region() + "z" + place.zone(), place.region(), place.zone(), region);
   }
 
   /// @param kind the name of a ring, without the number of a storage policy

@@ -3,7 +3,7 @@ package org.martlet.control.layout;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.FailureDomain;
 
 /// A dead disk leaves the rings without an operator. That must change nothing else, and leave the
 /// cluster as safe as it was with the disk.
@@ -45,11 +45,11 @@ public record DiskDrop(Endpoint machine, String disk) {
       if (is.replicas() < was.replicas()) {
         return Optional.of("too few disks are left for the replicas of the ring " + was.name());
       }
-      if (SchemeFit.mostOnMachine(is) > SchemeFit.mostOnMachine(was)) {
-        return Optional.of("a machine would have more of a partition of the ring " + was.name());
-      }
-      if (SchemeFit.mostIn(is, RingDevice::zone) > SchemeFit.mostIn(was, RingDevice::zone)) {
-        return Optional.of("a zone would have more of a partition of the ring " + was.name());
+      for (FailureDomain kind : List.of(FailureDomain.values()).reversed()) {
+        if (SchemeFit.mostIn(is, kind) > SchemeFit.mostIn(was, kind)) {
+          return Optional.of(
+              "a " + kind.word() + " would have more of a partition of the ring " + was.name());
+        }
       }
     }
     return Optional.empty();

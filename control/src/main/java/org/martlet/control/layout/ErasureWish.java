@@ -110,13 +110,17 @@ public record ErasureWish(
 
   /// Of a policy that exists, no more than were chosen for it.
   private int usualReplicas(Layout layout, AddedPolicy policy) {
-    long zones =
+    List<Zone> zones =
         layout.members().stream()
             .filter(one -> one.presence() == Presence.STAYING)
             .map(Member::zone)
             .distinct()
-            .count();
-    int usual = SchemeFit.usualReplicas(scheme, zones);
+            .toList();
+    long regions = zones.stream().map(Zone::region).distinct().count();
+    int usual =
+        Math.max(
+            SchemeFit.usualReplicas(scheme, zones.size()),
+            SchemeFit.usualReplicas(scheme, regions));
     return layout
         .ring(policy.recordRing())
         .map(ring -> Math.clamp((long) ring.wantedReplicas(), scheme.parity() + 1, usual))

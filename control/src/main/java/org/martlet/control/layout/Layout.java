@@ -140,6 +140,17 @@ public record Layout(
     return rings.stream().filter(ring -> ring.name().equals(name)).findFirst();
   }
 
+  /// Whether an operator has named a region.
+  public boolean namesRegions() {
+    return members.stream().anyMatch(one -> one.zone().regionName().isPresent());
+  }
+
+  /// Whether it has a named region, or several from adopted rings.
+  public boolean hasRegions() {
+    return namesRegions()
+        || members.stream().map(one -> one.zone().region()).distinct().count() > 1;
+  }
+
   /// Those of its fragment rings.
   public List<Scheme> schemes() {
     return rings.stream().flatMap(ring -> ring.scheme().stream()).toList();
@@ -227,7 +238,7 @@ public record Layout(
   }
 
   /// With a machine that joins, or reports itself again. No ring changes. Of a known machine, no
-  /// disk is forgotten, and no removal is taken back.
+  /// disk is forgotten, no removal is taken back, and only a [Location] changes the zone.
   public Layout with(Member reported) {
     if (member(reported.endpoint()).isPresent()) {
       return replacing(reported.endpoint(), reported);
@@ -243,16 +254,13 @@ public record Layout(
   /// @param was the machine's object server until now
   public Layout replacing(Endpoint was, Member reported) {
     Member known = known(was);
-    Zone zone =
-        known.zone().name().equals(reported.zone().name())
-            ? known.zone()
-            : zoneAmong(members, reported.zone().name());
+
     Member now =
         new Member(
             reported.address(),
             reported.ports(),
             reported.proxy(),
-            zone,
+            known.zone(),
             known.presence(),
             known.disks());
     for (Disk disk : reported.disks()) {
@@ -366,12 +374,7 @@ public record Layout(
 
   /// The zone of that name, or a new one.
   private static Zone zoneAmong(List<Member> members, String name) {
-    List<Zone> zones = members.stream().map(Member::zone).toList();
-    int region = zones.isEmpty() ? Zone.named(name).region() : zones.getFirst().region();
-    int next = zones.stream().mapToInt(Zone::number).max().orElse(0) + 1;
-    return zones.stream()
-        .filter(zone -> !name.isEmpty() && zone.name().equals(name))
-        .findFirst()
-        .orElse(new Zone(name, region, next));
+    return Zone.named(name)
+        .renamed(name, Optional.empty(), members.stream().map(Member::zone).toList());
   }
 }

@@ -18,17 +18,22 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The record as it is stored and sent: one JSON object. It has version 2 if it has erasure
-/// coding, so that older releases refuse it instead of dropping that; else version 1.
-/// `docs/internals/disk-format.md` lists the keys. [Ports], [Zone] and [Disk] are stored with the
-/// names of their components.
+/// The record as it is stored and sent: one JSON object. It has version 3 if it names regions, or 2
+/// if it has erasure coding, so that older releases refuse it instead of dropping that; else
+/// version 1. `docs/internals/disk-format.md` lists the keys. [Ports], [Zone] and [Disk] are stored
+/// with the names of their components.
 public final class LayoutFormat {
   /// [PartPowers] keeps the rings within it.
   public static final int MAX_BYTES = 64 << 20;
 
+  public static final int REGIONS_VERSION = 3;
+
+  /// The newest that this release reads.
+  public static final int VERSION = REGIONS_VERSION;
+
   private static final String FORMAT = "martlet-layout";
   private static final int FIRST_VERSION = 1;
-  private static final int VERSION = 2;
+  private static final int ERASURE_VERSION = 2;
 
   private LayoutFormat() {}
 
@@ -36,7 +41,7 @@ public final class LayoutFormat {
 
   private record Version(int version) {}
 
-  /// @param policies only in version 2
+  /// @param policies from version 2 on
   @JsonInclude(NON_ABSENT)
   private record Stored(
       String format,
@@ -127,15 +132,18 @@ public final class LayoutFormat {
   }
 
   public static byte[] write(Layout layout, BuilderText form) {
-    boolean coded = !layout.schemes().isEmpty();
+    int version =
+        layout.namesRegions()
+            ? REGIONS_VERSION
+            : layout.schemes().isEmpty() ? FIRST_VERSION : ERASURE_VERSION;
     Stored stored =
         new Stored(
             FORMAT,
-            coded ? VERSION : FIRST_VERSION,
+            version,
             layout.revision(),
             layout.members().stream().map(StoredMember::of).toList(),
             layout.rings().stream().map(ring -> StoredRing.of(ring, form)).toList(),
-            coded
+            version > FIRST_VERSION
                 ? Optional.of(layout.policies().stream().map(StoredPolicy::of).toList())
                 : Optional.empty());
     return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(stored);

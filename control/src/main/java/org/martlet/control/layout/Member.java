@@ -80,6 +80,10 @@ public record Member(
         disks.stream().map(disk -> disk.name().equals(name) ? change.apply(disk) : disk).toList());
   }
 
+  Member in(Zone other) {
+    return new Member(address, ports, proxy, other, presence, disks);
+  }
+
   Member withDisks(List<Disk> others) {
     return new Member(address, ports, proxy, zone, presence, others);
   }

@@ -19,6 +19,9 @@ final class NewRings {
     refuse(SchemeFit.lack(scheme, SchemeFit.disks(layout, layout.objects())));
     Layout with = with(layout, name, scheme.fragments(), Optional.of(scheme));
     refuse(SchemeFit.crowding(with, with.ring(name).orElseThrow()));
+    if (layout.namesRegions()) {
+      refuse(SchemeFit.exposure(with.ring(name).orElseThrow()));
+    }
     return with;
   }
 

@@ -1,7 +1,9 @@
 package org.martlet.control.layout;
 
 import com.google.common.collect.Sets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +25,14 @@ import org.martlet.control.operator.Words;
 ///
 /// @param withoutMajority the share of partitions that cannot be read or written meanwhile
 /// @param withoutReplica the share that is lost if the devices do not come back
-public record Outage(double withoutMajority, double withoutReplica) {
-  private static final Outage NONE = new Outage(0, 0);
+/// @param withoutNewest the share whose newest writes may be lost then, because these devices alone
+///     can acknowledge one
+public record Outage(double withoutMajority, double withoutReplica, double withoutNewest) {
+  static final Outage NONE = new Outage(0, 0);
+
+  public Outage(double withoutMajority, double withoutReplica) {
+    this(withoutMajority, withoutReplica, 0);
+  }
 
   /// The worst that the failure of one disk does.
   public static Outage ofDisk(Layout layout) {
@@ -36,9 +44,21 @@ public record Outage(double withoutMajority, double withoutReplica) {
     return worst(layout, (member, device) -> member.endpoint());
   }
 
-  /// The worst that the failure of one zone does.
-  public static Outage ofZone(Layout layout) {
-    return worst(layout, (member, device) -> member.zone());
+  /// What the failure of each group of machines does.
+  static List<Outage> ofEach(Layout layout, List<List<Member>> groups) {
+    List<Outage> outages = new ArrayList<>(Collections.nCopies(groups.size(), NONE));
+    for (LayoutRing ring : layout.rings()) {
+      HeldPartitions held = new HeldPartitions(ring.ring());
+      for (int i = 0; i < groups.size(); i++) {
+        Set<DeviceId> failed =
+            groups.get(i).stream()
+                .flatMap(member -> ring.devicesOf(member).stream())
+                .map(RingDevice::id)
+                .collect(Collectors.toSet());
+        outages.set(i, outages.get(i).max(of(ring.ring(), ring.scheme(), held.of(failed), failed)));
+      }
+    }
+    return outages;
   }
 
   /// The worst that the failure of one machine and of a disk of another does.
@@ -129,10 +149,11 @@ public record Outage(double withoutMajority, double withoutReplica) {
     return worst;
   }
 
-  private Outage max(Outage other) {
+  public Outage max(Outage other) {
     return new Outage(
         Math.max(withoutMajority, other.withoutMajority),
-        Math.max(withoutReplica, other.withoutReplica));
+        Math.max(withoutReplica, other.withoutReplica),
+        Math.max(withoutNewest, other.withoutNewest));
   }
 
   public String inWords() {
@@ -140,10 +161,17 @@ public record Outage(double withoutMajority, double withoutReplica) {
       return "nothing is lost, and all requests are served";
     }
     String away = share(withoutMajority) + " is unavailable until it is back";
+    String newest = "the newest writes to " + share(withoutNewest) + " may be lost";
     if (withoutReplica == 0) {
-      return "nothing is lost, but " + away;
+      return withoutNewest == 0
+          ? "nothing is lost, but " + away
+          : away + "; if it stays away, " + newest;
     }
-    return away + "; if it stays away, " + share(withoutReplica) + " is lost";
+    return away
+        + "; if it stays away, "
+        + share(withoutReplica)
+        + " is lost"
+        + (withoutNewest == 0 || withoutReplica == 1 ? "" : ", and " + newest);
   }
 
   private static String share(double share) {
@@ -186,6 +214,7 @@ public record Outage(double withoutMajority, double withoutReplica) {
   private static Outage of(Ring ring, Optional<Scheme> scheme, int[] parts, Set<DeviceId> failed) {
     int withoutMajority = 0;
     int withoutReplica = 0;
+    int withoutNewest = 0;
     for (int part : parts) {
       List<DeviceId> primaries = ring.assigned(new PartitionId(part));
       int left = 0;
@@ -195,8 +224,19 @@ public record Outage(double withoutMajority, double withoutReplica) {
 
       withoutMajority += left < scheme.map(Scheme::data).orElse(primaries.size() / 2 + 1) ? 1 : 0;
       withoutReplica += left < scheme.map(Scheme::data).orElse(1) ? 1 : 0;
+      boolean isOutvoted = scheme.isEmpty() && left > 0 && 2 * left < primaries.size();
+      withoutNewest += isOutvoted && machines(ring, part, failed) > 1 ? 1 : 0;
     }
     double all = ring.partitionCount();
-    return new Outage(withoutMajority / all, withoutReplica / all);
+    return new Outage(withoutMajority / all, withoutReplica / all, withoutNewest / all);
+  }
+
+  /// One machine alone acknowledges no write, however many replicas it has.
+  private static long machines(Ring ring, int part, Set<DeviceId> failed) {
+    return ring.primaries(new PartitionId(part)).stream()
+        .filter(one -> failed.contains(one.id()))
+        .map(RingDevice::ip)
+        .distinct()
+        .count();
   }
 }

@@ -82,6 +82,10 @@ public record Pending(List<String> lines) {
     }
     for (LayoutRing ring : layout.rings()) {
       RingDevice device = ring.deviceOf(member, disk).orElse(null);
+      if (device != null && device.region() != member.zone().region()) {
+        return Optional.of(
+            "move " + member.name() + " to the region " + member.zone().regionLabel());
+      }
       if (device != null && device.zone() != member.zone().number()) {
         return Optional.of("move " + member.name() + " to its new zone");
       }

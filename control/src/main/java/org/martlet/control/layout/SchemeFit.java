@@ -1,14 +1,12 @@
 package org.martlet.control.layout;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.PartitionId;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.FailureDomain;
 
 /// Whether machines and disks fit an erasure coding scheme k+m: each fragment of a body has a disk
 /// of its own, and no machine has more than m of them. A lone machine is judged only by its disks.
@@ -64,7 +62,7 @@ public final class SchemeFit {
   }
 
   /// The replicas of records unless an operator chooses them: m+1, and at least three. Not four in
-  /// three zones: the zone with two of them would take the majority with it.
+  /// three zones or regions: the one with two of them would take the majority with it.
   public static int usualReplicas(Scheme scheme, long zones) {
     int replicas = Math.max(Layout.REPLICAS, scheme.parity() + 1);
     return replicas == 4 && zones == 3 ? 5 : replicas;
@@ -128,18 +126,46 @@ public final class SchemeFit {
 
   /// The most replicas of one partition that a machine has.
   static int mostOnMachine(LayoutRing ring) {
-    return mostIn(ring, RingDevice::ip);
+    return mostIn(ring, FailureDomain.MACHINE);
   }
 
-  /// @param domain equal for devices that fail together
-  static int mostIn(LayoutRing ring, Function<RingDevice, Object> domain) {
-    int most = 0;
-    for (int part = 0; part < ring.ring().partitionCount(); part++) {
-      Map<Object, Integer> held = new HashMap<>();
-      for (RingDevice device : ring.ring().primaries(new PartitionId(part))) {
-        most = Math.max(most, held.merge(domain.apply(device), 1, Integer::sum));
+  static int mostIn(LayoutRing ring, FailureDomain kind) {
+    return IntStream.range(0, ring.ring().partitionCount())
+        .map(part -> kind.most(ring.ring().primaries(new PartitionId(part))))
+        .max()
+        .orElse(0);
+  }
+
+  /// How many regions, zones or machines have a weight in a ring.
+  static long count(LayoutRing ring, FailureDomain kind) {
+    return ring.ring().devices().stream()
+        .filter(one -> one.weight() > 0)
+        .map(kind::of)
+        .distinct()
+        .count();
+  }
+
+  /// In words, if a fragment ring has three or more regions or zones, and yet cannot lose one. With
+  /// fewer, neither can the majority of its records.
+  static Optional<String> exposure(LayoutRing ring) {
+    Scheme scheme = ring.scheme().orElseThrow();
+    for (FailureDomain kind : List.of(FailureDomain.REGION, FailureDomain.ZONE)) {
+      long count = count(ring, kind);
+      int most = count < Layout.REPLICAS ? 0 : mostIn(ring, kind);
+      if (most > scheme.parity()) {
+        int needed = Math.ceilDiv(scheme.fragments(), scheme.parity());
+        return Optional.of(
+            "erasure coding %s does not survive the loss of one %s, which has %d fragments of a body: %s"
+                .formatted(
+                    scheme,
+                    kind.word(),
+                    most,
+                    count < needed
+                        ? "it needs %d %ss. Three are enough for 4+2, 6+3 or 5+4"
+                            .formatted(needed, kind.word())
+                        : "make regions and zones more equal in their disks and weights"));
       }
     }
-    return most;
+    return Optional.empty();
   }
 }

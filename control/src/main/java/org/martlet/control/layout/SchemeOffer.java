@@ -17,24 +17,28 @@ public record SchemeOffer(Scheme scheme, long room, int machines) {
 
   private static final String TRIAL = "fragments-9999";
 
-  /// Of the usual schemes that fit, the one with the most room, if that is more than now. From five
-  /// machines on, those come first that serve with a dead disk and a restarting machine.
+  /// Of the usual schemes that fit, the one with the most room, if that is more than now. Those
+  /// come first that survive a zone and a region; then, from five machines on, those that serve
+  /// with a dead disk and a restarting machine.
   public static Optional<SchemeOffer> best(Layout layout) {
     return OFFERED.stream()
         .flatMap(scheme -> tried(layout, scheme).stream())
         .filter(trial -> trial.offer.room() > layout.room(layout.objects()))
-        .max(Comparator.comparing(Trial::bearsTwo).thenComparingLong(trial -> trial.offer.room()))
+        .max(
+            Comparator.comparing(Trial::bearsZone)
+                .thenComparing(Trial::bearsTwo)
+                .thenComparingLong(trial -> trial.offer.room()))
         .map(Trial::offer);
   }
 
-  private record Trial(SchemeOffer offer, boolean bearsTwo) {}
+  private record Trial(SchemeOffer offer, boolean bearsZone, boolean bearsTwo) {}
 
   private static Optional<Trial> tried(Layout layout, Scheme scheme) {
     try {
       Layout with = NewRings.withFragments(layout, TRIAL, scheme);
       LayoutRing ring = with.ring(TRIAL).orElseThrow();
       boolean bearsTwo = FiveReplicas.suit(with) && SchemeFit.mostOnMachine(ring) < scheme.parity();
-      return Optional.of(new Trial(of(with, ring), bearsTwo));
+      return Optional.of(new Trial(of(with, ring), SchemeFit.exposure(ring).isEmpty(), bearsTwo));
     } catch (IllegalArgumentException unfit) {
       return Optional.empty();
     }

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.OrEmpty;
 
 /// What a storage service tells of its process and its disks.
 ///
 /// @param instance identifies the process
 /// @param majorities false from releases that read from one replica
 /// @param knownFormat the newest disk format that it knows; 0 from older releases
+/// @param knownLayout the same for the version of the cluster's record
 public record NodeReport(
     String service,
     String version,
@@ -20,6 +22,7 @@ public record NodeReport(
     @Nullable Instant time,
     boolean majorities,
     int knownFormat,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int knownLayout,
     List<Disk> disks) {
   public static final String PATH = "/recon/martlet/node";
 

@@ -22,6 +22,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.recon.SwiftRecon;
+import org.martlet.control.layout.LayoutFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -154,6 +155,7 @@ public final class ReconPage {
         context.clock().instant(),
         true,
         DeviceIdentity.FORMAT_VERSION,
+        LayoutFormat.VERSION,
         all.stream().map(DiskUse::described).toList());
   }
 

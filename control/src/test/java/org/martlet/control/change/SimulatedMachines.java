@@ -310,7 +310,8 @@ public final class SimulatedMachines {
             .toList();
     int format =
         older.contains(host) ? DeviceIdentity.SCALE_FORMAT - 1 : DeviceIdentity.FORMAT_VERSION;
-    return new NodeReport("object", "1", host, NOW, Instant.now(), true, format, disks);
+    return new NodeReport(
+        "object", "1", host, NOW, Instant.now(), true, format, LayoutFormat.VERSION, disks);
   }
 
   private DevicesReport devices(Endpoint server) {

@@ -101,7 +101,8 @@ class ErasureStepsTest {
   @Test
   void zonesThatWouldCrowdOneMachineAreRefused() {
     Layout twoZones = joined("3").with(machine(2, "b", 1, 1, 1)).with(machine(3, "b", 1, 1, 1));
-    Layout moved = CODED.with(machine(2, "b", 1, 1, 1)).with(machine(3, "b", 1, 1, 1));
+    Location b = new Location(Optional.of("b"), Optional.empty());
+    Layout moved = b.applyTo(b.applyTo(CODED, at(2)), at(3));
 
     assertThatThrownBy(() -> wish("4+2").in(twoZones, OF_FILE)).hasMessageContaining("3 fragments");
     assertThatThrownBy(() -> Steps.check(moved, NOW)).hasMessageContaining("3 fragments");

@@ -74,7 +74,7 @@ class StepsTest {
   void machinesOfOneZoneShareNoPartition() {
     Layout grown = safely(Layouts.of(2).with(machine(3, "rack", 9)).with(machine(4, "rack", 9)));
 
-    assertThat(Outage.ofZone(grown)).isEqualTo(new Outage(0, 0));
+    assertThat(DomainLoss.all(grown)).extracting(DomainLoss::outage).containsOnly(new Outage(0, 0));
   }
 
   @Test

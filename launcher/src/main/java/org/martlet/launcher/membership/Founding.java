@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.http.Endpoint;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFile;
-import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Location;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.KeyFileAdvice;
 import org.martlet.control.machine.Network;
 import org.martlet.control.machine.Network.Https;
+import org.martlet.control.machine.RingKind;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.proxyserver.ListenTlsConfig;
@@ -43,6 +46,7 @@ final class Founding {
     } else {
       found();
     }
+    locate();
     Authority.create(home, InstantSource.system().instant());
     member.certify();
   }
@@ -65,16 +69,29 @@ final class Founding {
     Network known = home.machine().network();
     Https present = known.https() == Https.OFF ? forPresentClients() : known.https();
     member.follow(reachable(known).with(https.orElse(present)));
-    Optional<String> zone = member.options().zone();
-    if (zone.isPresent() && !zone.equals(home.machine().zone())) {
-      if (member.hasCompany()) {
-        throw new UserMistake(
-            "to change the zone of a machine in a cluster: martlet cluster join ADDRESS --zone NAME");
-      }
-      Member own = Setup.member(home, home.machine().inZone(zone));
-      new LayoutFile(home.rings()).changeAlone(layout -> layout.with(own));
-      home.change(machine -> machine.inZone(zone));
+  }
+
+  private void locate() throws IOException {
+    Endpoint own = home.machine().network().storage(RingKind.OBJECT);
+    // The zone with which it was set up does not take back a later change.
+    Location location =
+        new Location(
+            member
+                .options()
+                .zone()
+                .filter(zone -> !home.machine().zone().equals(Optional.of(zone))),
+            member.options().location().region());
+    Layout known = member.record();
+    if (known.member(own).isEmpty()
+        || location.applyTo(known, own).members().equals(known.members())) {
+      return;
     }
+    if (member.hasCompany()) {
+      throw new UserMistake(
+          "the cluster has this machine in another zone or region: leave out --zone and --region, or change that with martlet cluster place");
+    }
+    new LayoutFile(home.rings()).changeAlone(layout -> location.applyTo(layout, own));
+    home.change(machine -> machine.inZone(location.zone().or(machine::zone)));
   }
 
   /// The clients of a lone server must go on working, and one with a certificate of the operator's

@@ -13,6 +13,7 @@ import org.martlet.control.admission.Credential;
 import org.martlet.control.admission.JoinClient;
 import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinToken;
+import org.martlet.control.change.Releases;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
@@ -157,16 +158,24 @@ final class Joining {
   void setUp(boolean trustCopy) throws IOException {
     member.certify();
     Layout copy = member.record();
-    if (!trustCopy || !LayoutFormat.same(copy, copy.with(Setup.member(home, home.machine())))) {
+    if (!trustCopy || !LayoutFormat.same(copy, entered(copy, Setup.member(home, home.machine())))) {
       report();
     }
+  }
+
+  private Layout entered(Layout layout, Member own) {
+    return member.options().location().applyTo(layout.with(own), own.endpoint());
   }
 
   private void report() throws IOException {
     Member own = Setup.member(home, home.machine());
     Cluster cluster = ServerFiles.cluster(home.clusterFile());
     try (NodeClient client = new NodeClient(cluster, ANSWER)) {
-      Layout stored = new LayoutStore(cluster, client).change(layout -> layout.with(own));
+      Layout copy = member.record();
+      if (member.options().location().region().isPresent() && !copy.namesRegions()) {
+        Releases.requireRegions(client, copy);
+      }
+      Layout stored = new LayoutStore(cluster, client).change(layout -> entered(layout, own));
       if (!home.isServed()) {
         new LayoutFile(home.rings()).write(stored);
       }

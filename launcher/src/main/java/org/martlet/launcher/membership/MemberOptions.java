@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.cli.options.FastOption;
 import org.martlet.cli.options.HomeOption;
 import org.martlet.cli.options.NetworkOptions;
+import org.martlet.control.layout.Location;
+import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -16,6 +18,12 @@ final class MemberOptions {
       paramLabel = "NAME",
       description = "What fails together, such as a rack. Default: each machine is a zone.")
   private @Nullable String zone;
+
+  @Option(
+      names = "--region",
+      paramLabel = "NAME",
+      description = "The machine's site, if the cluster has several.")
+  private @Nullable String region;
 
   @Option(
       names = "--name",
@@ -38,6 +46,16 @@ final class MemberOptions {
 
   Optional<String> zone() {
     return Optional.ofNullable(zone).map(String::strip).filter(name -> !name.isEmpty());
+  }
+
+  /// @throws UserMistake if a name is wrong
+  Location location() {
+    try {
+      return new Location(
+          zone(), Optional.ofNullable(region).map(String::strip).filter(name -> !name.isEmpty()));
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
   }
 
   List<String> names() {

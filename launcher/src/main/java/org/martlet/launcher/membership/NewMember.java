@@ -35,6 +35,7 @@ record NewMember(
   /// Checks the command line, and finds the home or its place.
   static NewMember of(List<Path> named, MemberOptions options, PrintWriter out) throws IOException {
     options.network().applyTo(Network.ALONE);
+    options.location();
     options.names().forEach(MachineCertificate::checkName);
     boolean known = options.homes().find().isPresent();
     List<Path> disks = known || !named.isEmpty() ? named : MountedDisks.under(MountedDisks.USUAL);

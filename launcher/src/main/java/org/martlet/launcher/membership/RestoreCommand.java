@@ -52,6 +52,10 @@ public final class RestoreCommand extends MemberCommand {
 
   @Override
   Finish setUp(NewMember member, Optional<JoinSecret> secret) throws IOException {
+    if (member.options().location().region().isPresent()) {
+      throw new UserMistake(
+          "a machine comes back into its region: leave out --region, and change that later with martlet cluster place");
+    }
     Readdressing moves = Relocation.parse(pairs);
     JoinResponse backup = Backup.read(file);
     Home home = member.home();
