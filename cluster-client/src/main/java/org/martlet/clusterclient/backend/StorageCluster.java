@@ -342,6 +342,10 @@ public final class StorageCluster {
     return new FragmentDevices(client, ring, hasher.hash(object), policy, transactionId);
   }
 
+  public MirrorBacklogs mirrorBacklogs() {
+    return new MirrorBacklogs(rings, client);
+  }
+
   public DeviceFormats formats() {
     return new DeviceFormats(rings, client);
   }

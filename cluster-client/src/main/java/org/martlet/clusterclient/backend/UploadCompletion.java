@@ -155,6 +155,7 @@ record UploadCompletion(
                 Optional.empty())
             .at(first.at())
             .withEvent(first.event())
+            .withMirrors(first.mirrors())
             .withOpenExpired(first.opensExpired())
             .withHeedsPromises(true);
     BackendRequest request = request(again, upload);

@@ -28,8 +28,14 @@ public enum Priority {
       return said.equals(OF_REPAIR) ? REPAIR : SERVICE;
     }
     String id = request.headers().getOr(BackendHeaders.TRANSACTION, "");
-    boolean isBackground = id.startsWith("txrepl-") || id.startsWith("txservice-");
+    boolean isBackground =
+        id.startsWith("txrepl-") || id.startsWith("txservice-") || isOfMirror(request);
     return !isBackground && namesDataOfClients(request.target()) ? CLIENT : UNPACED;
+  }
+
+  /// Mirrors must keep up with their clients, so their requests are [#UNPACED].
+  static boolean isOfMirror(Request request) {
+    return request.headers().getOr(BackendHeaders.TRANSACTION, "").startsWith("txmirror-");
   }
 
   /// `/DEVICE/fragments/…`, or `/DEVICE/PARTITION/ACCOUNT…` unless the account is the cluster's.

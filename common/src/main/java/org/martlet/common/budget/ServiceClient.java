@@ -7,11 +7,15 @@ import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Timeouts;
 
-/// Sends every request as [Priority#SERVICE], for services that use the code of the proxies.
+/// Sends all requests but those of mirrors as [Priority#SERVICE], for services that use the code of
+/// the proxies.
 ///
 /// @param shared stays open when this is closed
 public record ServiceClient(HttpClient shared) implements HttpClient {
   private static Request marked(Request request) {
+    if (Priority.isOfMirror(request)) {
+      return request;
+    }
     Headers headers = request.headers().copy();
     Priority.SERVICE.mark(headers);
     return new Request(request.method(), request.target(), headers, request.body());

@@ -16,7 +16,9 @@ public enum Facet {
   /// An event, until a service has taken it.
   EVENT(4),
   /// A note about a replaced object, until a service has taken it.
-  REPLACED(5);
+  REPLACED(5),
+  /// A change that waits for a mirror.
+  MIRROR(6);
 
   private final int code;
 
@@ -37,6 +39,11 @@ public enum Facet {
   /// Whether it waits on its device until a service has taken it.
   public boolean isQueued() {
     return !isShared();
+  }
+
+  /// Whether it waits in the order of the log. Mirrors have queues of their own.
+  public boolean isNote() {
+    return this == EVENT || this == REPLACED;
   }
 
   /// Null for a code that this program does not know.

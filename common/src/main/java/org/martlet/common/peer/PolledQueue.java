@@ -7,7 +7,8 @@ public enum PolledQueue {
   REPAIRS,
   FRAGMENT_HINTS,
   /// Events, and the notes of replaced objects and bodies.
-  NOTES;
+  NOTES,
+  MIRRORS;
 
   /// Tells without a request whether the queues of one open device have changed.
   public interface Changes {

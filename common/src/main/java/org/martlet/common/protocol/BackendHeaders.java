@@ -268,6 +268,9 @@ public final class BackendHeaders {
   /// the change.
   public static final String EVENT = "X-Backend-Event";
 
+  /// On a change: the queues of mirrors that get an entry for it, separated by commas.
+  public static final String MIRRORS = "X-Backend-Mirrors";
+
   /// The real clock of a change that servers from before disk format 2 would misunderstand. Their
   /// `X-Timestamp` is older than anything that they have, so they refuse the change.
   public static final String CLOCK = "X-Backend-Clock";

@@ -2,6 +2,7 @@ package org.martlet.common.protocol;
 
 import static org.martlet.common.protocol.BackendFields.isTrue;
 
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -9,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Claim;
 import org.martlet.common.protocol.DeviceCommand.Decide;
@@ -44,6 +47,7 @@ public final class CommandCodec {
 
   private static final String LONG_AGO = Timestamp.ofTicks(1).internal();
   private static final int MAX_EVENT = 16 * 1024;
+  private static final int MAX_MIRRORS = 16;
 
   /// More than the number of an object's replicas by all rings that a cluster remembers.
   private static final int MAX_STATES = 100;
@@ -72,6 +76,9 @@ public final class CommandCodec {
     to.add(BackendHeaders.TIMESTAMP, change.at().internal());
     if (change.event().isPresent()) {
       to.add(BackendHeaders.EVENT, change.event().get());
+    }
+    if (!change.mirrors().isEmpty()) {
+      to.add(BackendHeaders.MIRRORS, Joiner.on(',').join(change.mirrors()));
     }
     if (change.isClaimed()) {
       to.add(
@@ -280,7 +287,19 @@ public final class CommandCodec {
             && !isTrue(from, BackendHeaders.NO_LISTING_UPDATE),
         BackendFields.opensExpired(from),
         isTrue(from, BackendHeaders.TENTATIVE),
-        isTrue(from, BackendHeaders.HEEDS_PROMISES));
+        isTrue(from, BackendHeaders.HEEDS_PROMISES),
+        mirrors(from));
+  }
+
+  private static List<QueueId> mirrors(Headers from) {
+    @Nullable String text = from.get(BackendHeaders.MIRRORS);
+    try {
+      return text == null
+          ? List.of()
+          : Stream.of(text.split(",", MAX_MIRRORS)).map(QueueId::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, "Invalid " + BackendHeaders.MIRRORS + " header");
+    }
   }
 
   private static DeviceCommand makeCurrent(Headers from) {

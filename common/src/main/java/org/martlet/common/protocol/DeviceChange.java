@@ -3,6 +3,7 @@ package org.martlet.common.protocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 
 /// A command with what any command can have: all that a device is told about a change, apart from
@@ -20,6 +21,7 @@ import org.martlet.common.model.Timestamp;
 ///     it is not, the device refuses the change, and does not merge it
 /// @param heedsPromises whether the device refuses it if it has promised a later clock to an
 ///     exclusive write
+/// @param mirrors the queues that get an entry, which is written with the change
 public record DeviceChange(
     DeviceCommand command,
     Timestamp at,
@@ -29,10 +31,20 @@ public record DeviceChange(
     boolean updatesListing,
     boolean opensExpired,
     boolean isTentative,
-    boolean heedsPromises) {
+    boolean heedsPromises,
+    List<QueueId> mirrors) {
   static DeviceChange of(DeviceCommand command, Timestamp at) {
     return new DeviceChange(
-        command, at, Optional.empty(), List.of(), OptionalLong.empty(), true, false, false, false);
+        command,
+        at,
+        Optional.empty(),
+        List.of(),
+        OptionalLong.empty(),
+        true,
+        false,
+        false,
+        false,
+        List.of());
   }
 
   /// Whether this is the second step of an exclusive write.
@@ -51,7 +63,8 @@ public record DeviceChange(
         updatesListing,
         opensExpired,
         isTentative,
-        heedsPromises);
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withEvent(Optional<String> text) {
@@ -64,7 +77,8 @@ public record DeviceChange(
         updatesListing,
         opensExpired,
         isTentative,
-        heedsPromises);
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withClaimed(List<Timestamp> states) {
@@ -77,7 +91,8 @@ public record DeviceChange(
         updatesListing,
         opensExpired,
         isTentative,
-        heedsPromises);
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withIfDeleteAt(OptionalLong seconds) {
@@ -90,26 +105,77 @@ public record DeviceChange(
         updatesListing,
         opensExpired,
         isTentative,
-        heedsPromises);
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withoutListingUpdate() {
     return new DeviceChange(
-        command, at, event, claimed, ifDeleteAt, false, opensExpired, isTentative, heedsPromises);
+        command,
+        at,
+        event,
+        claimed,
+        ifDeleteAt,
+        false,
+        opensExpired,
+        isTentative,
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withOpenExpired(boolean opens) {
     return new DeviceChange(
-        command, at, event, claimed, ifDeleteAt, updatesListing, opens, isTentative, heedsPromises);
+        command,
+        at,
+        event,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opens,
+        isTentative,
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withTentative(boolean is) {
     return new DeviceChange(
-        command, at, event, claimed, ifDeleteAt, updatesListing, opensExpired, is, heedsPromises);
+        command,
+        at,
+        event,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        is,
+        heedsPromises,
+        mirrors);
   }
 
   public DeviceChange withHeedsPromises(boolean heeds) {
     return new DeviceChange(
-        command, at, event, claimed, ifDeleteAt, updatesListing, opensExpired, isTentative, heeds);
+        command,
+        at,
+        event,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heeds,
+        mirrors);
+  }
+
+  public DeviceChange withMirrors(List<QueueId> queues) {
+    return new DeviceChange(
+        command,
+        at,
+        event,
+        claimed,
+        ifDeleteAt,
+        updatesListing,
+        opensExpired,
+        isTentative,
+        heedsPromises,
+        queues);
   }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Claim;
 import org.martlet.common.protocol.DeviceCommand.Decide;
@@ -381,7 +382,8 @@ class CommandCodecTest {
         random.nextBoolean(),
         random.nextBoolean(),
         random.nextBoolean(),
-        random.nextBoolean());
+        random.nextBoolean(),
+        random.longs(random.nextInt(3), 0, Long.MAX_VALUE).mapToObj(QueueId::new).toList());
   }
 
   private static DeviceCommand command(Random random) {

@@ -13,6 +13,9 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.Facet;
+import org.martlet.common.model.QueueId;
+import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.volume.BodyLocation;
 
@@ -40,6 +43,7 @@ public final class IndexChange {
   private final NameChanges names;
   private final FragmentChanges fragments;
   private final TombstoneIndex.Changes tombstones;
+  private final MirrorIndex.Changes mirrors;
 
   /// By how much the queue grows.
   private int waiting;
@@ -56,6 +60,7 @@ public final class IndexChange {
     this.names = new NameChanges(index, store, new Changed());
     this.fragments = new FragmentChanges(batch);
     this.tombstones = index.tombstones().new Changes(batch);
+    this.mirrors = index.mirrors().new Changes(batch);
   }
 
   /// The keys of this change.
@@ -101,6 +106,11 @@ public final class IndexChange {
     CurrentVersion kept = names.now(own);
     ObjectKey current = kept == null ? own : kept.of(own, this::get);
     return current == null ? own : current;
+  }
+
+  /// The position for a new entry in the queue of a mirror.
+  public Timestamp nextPosition(QueueId queue, Timestamp now) {
+    return mirrors.next(queue, now);
   }
 
   public boolean isEmpty() {
@@ -152,6 +162,8 @@ public final class IndexChange {
     VolumeUse.of(entry, (use, bytes) -> uses.merge(use, sign * bytes, Long::sum));
     if (entry.clocks() != null && key.isFragment()) {
       fragments.account(key, entry.clocks(), sign);
+    } else if (entry.clocks() != null && key.facet() == Facet.MIRROR) {
+      mirrors.account(key, entry.clocks(), sign);
     } else if (entry.clocks() != null) {
       Digest value = digests.of(key, entry.clocks());
       rootChanges.add(new RootCache.Change(key, value));
@@ -200,7 +212,7 @@ public final class IndexChange {
       int target = Long.numberOfTrailingZeros(rest);
       batch.delete(Keys.DUE, Keys.due(entry.sequence(), key, target));
     }
-    if (key.facet().isQueued() && entry.isPresent()) {
+    if (key.facet().isNote() && entry.isPresent()) {
       batch.delete(Keys.DUE, Keys.queued(key, entry));
       waiting -= entry.codedBody() == null ? 1 : 0;
     }
@@ -211,7 +223,7 @@ public final class IndexChange {
       int target = Long.numberOfTrailingZeros(rest);
       batch.put(Keys.DUE, Keys.due(entry.sequence(), key, target), new byte[0]);
     }
-    if (key.facet().isQueued() && entry.isPresent()) {
+    if (key.facet().isNote() && entry.isPresent()) {
       batch.put(Keys.DUE, Keys.queued(key, entry), new byte[0]);
       waiting += entry.codedBody() == null ? 1 : 0;
     }
@@ -291,6 +303,7 @@ public final class IndexChange {
     index.committed(position, keys, counts, uses);
     index.waitsFor(waiting);
     tombstones.written();
+    mirrors.written();
     leaves.forEach(index::keepLeaf);
     if (ended != null) {
       index.ended(ended);

@@ -35,6 +35,9 @@ final class Keys {
   /// The same for the notes of coded bodies that were replaced.
   private static final byte NOTES = (byte) 0xfe;
 
+  /// The same for the [MirrorIndex].
+  static final byte MIRRORS = (byte) 0xfd;
+
   private Keys() {}
 
   static byte[] object(ObjectKey key) {
@@ -94,7 +97,7 @@ final class Keys {
 
   /// All marks of listing updates from this one on.
   static KeyRange dueFrom(byte @Nullable [] from) {
-    return KeyRange.of(from, new byte[] {NOTES});
+    return KeyRange.of(from, new byte[] {MIRRORS});
   }
 
   /// The key of an entry in the queue or among the notes of coded bodies, oldest first.

@@ -57,6 +57,7 @@ public final class ObjectIndex implements AutoCloseable {
 
   private final CachedStore store;
   private final TombstoneIndex tombstones;
+  private final MirrorIndex mirrors;
   private final UUID device;
   private final byte[] digestSecret;
   private final StateDigest digests;
@@ -90,6 +91,7 @@ public final class ObjectIndex implements AutoCloseable {
   public ObjectIndex(KeyValueStore store, UUID device, byte[] digestSecret) {
     this.store = new CachedStore(store, List.of(Keys.OBJECTS), CACHED_ENTRIES);
     this.tombstones = new TombstoneIndex(this.store);
+    this.mirrors = new MirrorIndex(this.store);
     this.roots = new RootCache(this.store);
     this.device = device;
     this.digestSecret = digestSecret.clone();
@@ -116,6 +118,7 @@ public final class ObjectIndex implements AutoCloseable {
     try {
       loadAll(bytes);
       tombstones.load();
+      mirrors.load();
     } catch (BufferUnderflowException e) {
       throw new KeyValueFault(KeyValueFault.Kind.CORRUPT, "the index cannot be read", e);
     }
@@ -162,6 +165,7 @@ public final class ObjectIndex implements AutoCloseable {
     hasVersions = false;
     counts.clear();
     tombstones.clear();
+    mirrors.clear();
     uses.clear();
     waiting.set(0);
     changedLeaves.clear();
@@ -362,6 +366,10 @@ public final class ObjectIndex implements AutoCloseable {
     hasVersions = true;
   }
 
+  public MirrorIndex mirrors() {
+    return mirrors;
+  }
+
   /// The length of the queue; any thread.
   public int waiting() {
     return waiting.get();
@@ -438,7 +446,7 @@ public final class ObjectIndex implements AutoCloseable {
       Map<Integer, PolicyCounts> c,
       Map<VolumeUse, Long> changed) {
     recent.add(keys);
-    if (keys.stream().anyMatch(key -> key.facet().isQueued())) {
+    if (keys.stream().anyMatch(key -> key.facet().isNote())) {
       queueChanges.incrementAndGet();
     }
     position = newPosition;

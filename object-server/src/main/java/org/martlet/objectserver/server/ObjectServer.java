@@ -46,6 +46,7 @@ import org.martlet.objectserver.server.peer.ExpiringHandler;
 import org.martlet.objectserver.server.peer.ForgetHandler;
 import org.martlet.objectserver.server.peer.FormatHandler;
 import org.martlet.objectserver.server.peer.LateRecords;
+import org.martlet.objectserver.server.peer.MirrorHandler;
 import org.martlet.objectserver.server.peer.PassHandler;
 import org.martlet.objectserver.server.peer.QueueHandler;
 import org.martlet.objectserver.server.peer.RecordMerger;
@@ -189,6 +190,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
             new ExpiringHandler(surroundings.ticker()::read),
             new PassHandler(rejoin, surroundings.clock()),
             new QueueHandler(whole),
+            new MirrorHandler(whole),
             new FormatHandler(),
             new ReferenceHandler(primaries, gate, whole)),
         new ReplicationHandler.Incoming(surroundings.bodies(), buffers));

@@ -120,6 +120,7 @@ public record ObjectServerConfig(
   /// @param audit how to look for damaged data
   /// @param quarantine how long to keep damaged data
   /// @param leafBits leading hash bits of a digest leaf, at least the largest part power
+  /// @param mirrorQueue how many changes may wait for one mirror
   public record Store(
       KindOfDisks diskKind,
       ByteSize inlineLimit,
@@ -128,7 +129,8 @@ public record ObjectServerConfig(
       DeviceStoreConfig.Compaction compaction,
       DeviceStoreConfig.Audit audit,
       DeviceStoreConfig.Quarantine quarantine,
-      int leafBits) {
+      int leafBits,
+      int mirrorQueue) {
     private static final DeviceStoreConfig ENGINE = DeviceStoreConfig.of(Path.of("."));
 
     static final Store DEFAULT =
@@ -140,7 +142,8 @@ public record ObjectServerConfig(
             ENGINE.background().compaction(),
             ENGINE.background().audit(),
             ENGINE.background().quarantine(),
-            ENGINE.leafBits());
+            ENGINE.leafBits(),
+            ENGINE.queue().mirrorEntries());
 
     static Store read(ConfigTable table) {
       Store read =
@@ -163,7 +166,8 @@ public record ObjectServerConfig(
                   table.duration("quarantine_age", DEFAULT.quarantine.age()),
                   table.size("quarantine_size", DEFAULT.quarantine.size()),
                   DEFAULT.quarantine.interval()),
-              table.integer("leaf_bits", DEFAULT.leafBits, 0, 24));
+              table.integer("leaf_bits", DEFAULT.leafBits, 0, 24),
+              table.integer("mirror_queue", DEFAULT.mirrorQueue, 1, 100_000_000));
       // If the engine refuses a setting, report it as a problem of this table, not later at the
       // start.
       read.device(Path.of("."));
@@ -181,7 +185,7 @@ public record ObjectServerConfig(
           inlineLimit,
           volumeLimit,
           space,
-          ENGINE.queue(),
+          ENGINE.queue().withMirrorEntries(mirrorQueue),
           new DeviceStoreConfig.Background(
               ENGINE.background().flush(), compaction, audit, quarantine),
           leafBits);

@@ -19,6 +19,9 @@ public final class Admission {
 
   /// The oldest disk format that can store it.
   public static int formatNeeded(Mutation mutation) {
+    if (mutation instanceof Mutation.Attended attended && !attended.mirrored().isEmpty()) {
+      return DeviceIdentity.SCALE_FORMAT;
+    }
     if (needsFormat3(mutation)) {
       return DeviceIdentity.ENCRYPTION_FORMAT;
     }

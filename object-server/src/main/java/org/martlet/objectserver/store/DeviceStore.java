@@ -22,7 +22,9 @@ import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.recon.AuditReport;
@@ -32,6 +34,7 @@ import org.martlet.common.recon.VolumesReport;
 import org.martlet.common.recon.WrittenReport;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.objectserver.index.MirrorIndex;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 
@@ -315,6 +318,20 @@ public interface DeviceStore extends AutoCloseable {
 
   /// Grows after each change of an event or a note; never blocks.
   long queueChanges();
+
+  /// The same for the queues of mirrors.
+  long mirrorChanges();
+
+  /// The queues of mirrors that are not empty. Never blocks.
+  List<MirrorIndex.Backlog> mirrorBacklogs();
+
+  /// The first entries of a mirror's queue after a position.
+  List<MirrorIndex.Queued> mirrorEntries(QueueId queue, Timestamp after, int limit)
+      throws StoreFault;
+
+  /// When the device first [knew all][#knowsAll] of any policy, since it was made or has lost
+  /// records.
+  Optional<Instant> wholeSince() throws StoreFault;
 
   /// Whether the device has had everything that all others of a storage policy have, since it was
   /// made or since it last lost data. Only then is it certain to have all that it ever promised.

@@ -99,7 +99,9 @@ public record DeviceStoreConfig(
   /// @param bytes how many bytes of inline bodies may wait
   /// @param queueWait how long one may wait before it is refused as busy
   /// @param syncLimit if a write or sync takes longer, the device counts as hung
-  public record QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
+  /// @param mirrorEntries how many stored changes may wait for one mirror
+  public record QueueLimits(
+      int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit, int mirrorEntries) {
     public static final QueueLimits DEFAULT =
         new QueueLimits(4096, ByteSize.ofMiB(96), Duration.ofSeconds(2), Duration.ofSeconds(10));
 
@@ -108,8 +110,18 @@ public record DeviceStoreConfig(
     private static final QueueLimits OF_HDD =
         new QueueLimits(DEFAULT.mutations, DEFAULT.bytes, Duration.ofSeconds(8), DEFAULT.syncLimit);
 
+    public QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
+      this(mutations, bytes, queueWait, syncLimit, 1_000_000);
+    }
+
+    public QueueLimits withMirrorEntries(int most) {
+      return new QueueLimits(mutations, bytes, queueWait, syncLimit, most);
+    }
+
     private QueueLimits on(DiskKind kind) {
-      return kind == DiskKind.HDD && equals(DEFAULT) ? OF_HDD : this;
+      return kind == DiskKind.HDD && equals(DEFAULT.withMirrorEntries(mirrorEntries))
+          ? OF_HDD.withMirrorEntries(mirrorEntries)
+          : this;
     }
   }
 

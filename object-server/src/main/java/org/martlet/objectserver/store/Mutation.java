@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -7,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ContentType;
 import org.martlet.objectserver.state.Metadata;
+import org.martlet.objectserver.state.MirroredChange;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
@@ -86,7 +88,14 @@ public sealed interface Mutation {
   /// precondition failed if the guard does not hold.
   ///
   /// @param event a record of facet `EVENT`, written before the change if the change is stored
-  record Attended(Mutation change, Guard guard, Optional<ObjectRecord> event) implements Mutation {
+  /// @param mirrored the entries for mirrors, which are written in the same way
+  record Attended(
+      Mutation change, Guard guard, Optional<ObjectRecord> event, List<MirroredChange> mirrored)
+      implements Mutation {
+    public Attended(Mutation change, Guard guard, Optional<ObjectRecord> event) {
+      this(change, guard, event, List.of());
+    }
+
     @Override
     public ObjectKey key() {
       return change.key();

@@ -122,6 +122,7 @@ public final class ObjectNode implements AutoCloseable {
   Duration syncLimit = Duration.ofDays(10_000);
 
   DiskKind kind = DiskKind.SSD;
+  int mirrorEntries = DeviceStoreConfig.QueueLimits.DEFAULT.mirrorEntries();
 
   private DeviceStore store;
   ObjectServer server;
@@ -155,7 +156,7 @@ public final class ObjectNode implements AutoCloseable {
             usual.volumeLimit(),
             new SpaceMarks(0, 0),
             new DeviceStoreConfig.QueueLimits(
-                queue.mutations(), queue.bytes(), queue.queueWait(), syncLimit),
+                queue.mutations(), queue.bytes(), queue.queueWait(), syncLimit, mirrorEntries),
             usual.background(),
             usual.leafBits(),
             kind);

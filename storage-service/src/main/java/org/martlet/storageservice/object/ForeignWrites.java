@@ -195,6 +195,7 @@ public final class ForeignWrites {
             caller.transactionId(),
             false,
             slot.isVersion() ? Versioning.ON : ofNull)
+        .mirroredBy(container)
         .copying(slot.clock());
   }
 }

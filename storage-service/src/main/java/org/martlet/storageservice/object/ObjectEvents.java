@@ -1,34 +1,71 @@
 package org.martlet.storageservice.object;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.event.EventRules;
 import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.S3Etags;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Origin;
 
-/// Tells devices to store an event with a change, if the container's rules ask for one.
+/// Tells devices to store an event with a change, if the container's rules ask for one, and entries
+/// for its mirrors.
 ///
 /// @param rules the container's rules
 /// @param origin the origin of the change
 /// @param request the request's id
-record ObjectEvents(EventRules rules, Origin origin, String request) {
-  /// For containers without rules for events.
-  static final ObjectEvents NONE = new ObjectEvents(EventRules.NONE, Origin.CLUSTER, "");
+record ObjectEvents(EventRules rules, Origin origin, String request, List<Mirror> mirrors) {
+  /// For containers without rules for events and without mirrors.
+  static final ObjectEvents NONE = new ObjectEvents(EventRules.NONE, Origin.CLUSTER, "", List.of());
 
   static ObjectEvents of(ContainerInfo container, Caller caller) {
     String rules = container.header(ListingAttributes.EVENT_RULES);
     return rules == null
+        ? ofCopy(container)
+        : new ObjectEvents(
+            EventRules.parse(rules),
+            caller.origin(),
+            caller.transactionId(),
+            container.mirrors().all());
+  }
+
+  /// For a change that notifies nobody, but travels on.
+  static ObjectEvents ofCopy(ContainerInfo container) {
+    List<Mirror> mirrors = container.mirrors().all();
+    return mirrors.isEmpty()
         ? NONE
-        : new ObjectEvents(EventRules.parse(rules), caller.origin(), caller.transactionId());
+        : new ObjectEvents(EventRules.NONE, Origin.CLUSTER, "", mirrors);
+  }
+
+  /// The queues that get an entry for a change of this name.
+  List<QueueId> queues(ObjectPath object) {
+    return mirrors.isEmpty()
+        ? List.of()
+        : mirrors.stream()
+            .filter(mirror -> !mirror.broken() && mirror.concerns(String.valueOf(object.object())))
+            .map(mirror -> QueueId.parse(mirror.id()))
+            .toList();
+  }
+
+  /// The change with its queues. What a mirror notes about its own work queues nothing.
+  DeviceChange queued(ObjectPath object, DeviceChange change) {
+    boolean isNote =
+        change.command() instanceof DeviceCommand.SetRegisters set
+            && Register.SENT.containsAll(set.registers().keySet());
+    return mirrors.isEmpty() || isNote ? change : change.withMirrors(queues(object));
   }
 
   /// The event for the devices; empty if no rule asks for one.

@@ -13,6 +13,7 @@ import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.container.ContainerInfo;
 
 /// An object in the storage policy of its container.
 ///
@@ -103,6 +104,21 @@ record ObjectTarget(
         Optional.of(clock));
   }
 
+  /// The same target, whose changes go to the mirrors of its container, and store no events.
+  ObjectTarget mirroredBy(ContainerInfo container) {
+    return new ObjectTarget(
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        versioning,
+        ObjectEvents.ofCopy(container),
+        isLockable,
+        isForDeletion,
+        floor,
+        copyAt);
+  }
+
   /// The event to store with a new body.
   Optional<String> creationEvent() {
     return events.text(events.origin().creation(), path);
@@ -129,7 +145,8 @@ record ObjectTarget(
   @Override
   public BackendRequest request(DeviceChange change) {
     BackendRequest request =
-        BackendRequest.of(change.withOpenExpired(opensExpired), path, policy, transactionId);
+        BackendRequest.of(
+            events.queued(path, change.withOpenExpired(opensExpired)), path, policy, transactionId);
     if (isForDeletion) {
       request.headers().set(BackendHeaders.FOR_DELETION, "true");
     }

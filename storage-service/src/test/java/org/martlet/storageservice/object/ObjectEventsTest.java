@@ -18,7 +18,7 @@ class ObjectEventsTest {
       new EventRule("r", "audit", List.of("s3:ObjectCreated:*"), "", "");
 
   private static EventNote.Shown shown(Headers version) {
-    return new ObjectEvents(new EventRules(List.of(CREATED)), Origin.CLUSTER, "tx")
+    return new ObjectEvents(new EventRules(List.of(CREATED)), Origin.CLUSTER, "tx", List.of())
         .textOfChoice(ObjectPath.object("a", "c", "o"), version, etag -> etag)
         .flatMap(EventNote::parse)
         .flatMap(EventNote::shown)

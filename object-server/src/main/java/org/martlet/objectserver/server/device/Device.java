@@ -66,6 +66,7 @@ public record Device(
           case REPAIRS -> repairs.changes();
           case FRAGMENT_HINTS -> fragments.hints().changes();
           case NOTES -> store.queueChanges();
+          case MIRRORS -> store.mirrorChanges();
         });
   }
 

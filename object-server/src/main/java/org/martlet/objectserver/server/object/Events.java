@@ -1,10 +1,12 @@
 package org.martlet.objectserver.server.object;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
@@ -13,14 +15,15 @@ import org.martlet.common.protocol.ListingRow;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.MirroredChange;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.StoreFault;
 
-/// The additions to a change: an event that waits on the device, and the promised claim of an
-/// exclusive write.
+/// The additions to a change: an event and entries for mirrors, which wait on the device, and the
+/// promised claim of an exclusive write.
 final class Events {
   /// The data header of an event's record with its text.
   private static final String TEXT = "Event";
@@ -47,9 +50,25 @@ final class Events {
   static Mutation attend(ChangeCall call, Guard condition, Mutation change) throws StoreFault {
     Guard guard = call.change().isClaimed() ? promised(call) : plain(call, condition);
     Optional<ObjectRecord> event = call.change().event().map(text -> event(call, text, change));
-    return guard.equals(Guard.NONE) && event.isEmpty()
+    List<MirroredChange> mirrored = mirrored(call, change);
+    return guard.equals(Guard.NONE) && event.isEmpty() && mirrored.isEmpty()
         ? change
-        : new Mutation.Attended(change, guard, event);
+        : new Mutation.Attended(change, guard, event, mirrored);
+  }
+
+  private static List<MirroredChange> mirrored(ChangeCall call, Mutation change) {
+    if (call.change().mirrors().isEmpty()) {
+      return List.of();
+    }
+    // Only a finalized cluster has mirrors.
+    call.device().followFormat(DeviceIdentity.SCALE_FORMAT);
+    long bytes =
+        change instanceof Mutation.Put put && put.key().facet() != Facet.CHOICE
+            ? ListingRows.shownSize(ListingRows.row(put.record()))
+            : 0;
+    return call.change().mirrors().stream()
+        .map(queue -> new MirroredChange(queue, change.key(), call.path(), call.timestamp(), bytes))
+        .toList();
   }
 
   private static Guard plain(ChangeCall call, Guard condition) {

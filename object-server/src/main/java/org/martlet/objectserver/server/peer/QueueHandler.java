@@ -87,7 +87,7 @@ public final class QueueHandler {
   }
 
   /// A text that only [#read] understands.
-  private static String id(IndexedObject waiting) {
+  static String id(IndexedObject waiting) {
     ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + waiting.key().bytes());
     waiting.key().write(bytes.putLong(waiting.sequence()));
     return HexFormat.of().formatHex(bytes.array());
@@ -101,7 +101,9 @@ public final class QueueHandler {
         MAX_LIMIT * (MAX_ID + 1),
         bytes -> {
           List<Mutation.Forget> entries = read(bytes);
-          entries.forEach(entry -> taken.put(entry.key(), true));
+          entries.stream()
+              .filter(entry -> entry.key().facet().isNote())
+              .forEach(entry -> taken.put(entry.key(), true));
           return device.lane().callAsync(() -> forget(device, entries));
         });
   }
@@ -136,7 +138,7 @@ public final class QueueHandler {
     return new String(ids, StandardCharsets.US_ASCII).lines().map(QueueHandler::read).toList();
   }
 
-  private static Mutation.Forget read(String id) {
+  static Mutation.Forget read(String id) {
     ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of().parseHex(id));
     if (bytes.remaining() != Long.BYTES + ObjectKey.MAX_BYTES) {
       throw new IllegalArgumentException("not an entry of the queue");

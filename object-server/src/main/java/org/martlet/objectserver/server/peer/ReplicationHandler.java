@@ -24,6 +24,7 @@ public final class ReplicationHandler {
   private final ExpiringHandler expiring;
   private final PassHandler passes;
   private final QueueHandler queue;
+  private final MirrorHandler mirrors;
   private final FormatHandler format;
   private final ReferenceHandler references;
   private final Incoming incoming;
@@ -44,6 +45,7 @@ public final class ReplicationHandler {
     this.expiring = queries.expiring();
     this.passes = queries.passes();
     this.queue = queries.queue();
+    this.mirrors = queries.mirrors();
     this.format = queries.format();
     this.references = queries.references();
     this.incoming = incoming;
@@ -55,6 +57,7 @@ public final class ReplicationHandler {
       ExpiringHandler expiring,
       PassHandler passes,
       QueueHandler queue,
+      MirrorHandler mirrors,
       FormatHandler format,
       ReferenceHandler references) {}
 
@@ -80,6 +83,9 @@ public final class ReplicationHandler {
       case "GET queue" -> queue.list(device, query);
       case "POST queue" -> queue.take(device, request.body());
       case "POST queued" -> queue.compare(device, request.body());
+      case "GET mirrors" -> mirrors.queues(device);
+      case "GET mirror-entries" -> mirrors.entries(device, query);
+      case "POST mirror-entries" -> mirrors.compare(device, request.body());
       case "POST references" -> references.ask(device, request.body());
       case "GET replaced" -> references.notes(device, query);
       case "POST replaced" -> references.take(device, request.body());
@@ -139,9 +145,16 @@ public final class ReplicationHandler {
   private static Refused notAllowed(String what) {
     @Nullable String methods =
         switch (what) {
-          case "roots", "repairs", "queue", "replaced", "format", "compaction", "last-scan" ->
+          case "roots",
+              "repairs",
+              "queue",
+              "replaced",
+              "mirror-entries",
+              "format",
+              "compaction",
+              "last-scan" ->
               "GET, POST";
-          case "leaves", "records", "mark", "tombstones", "expiring" -> "GET";
+          case "leaves", "records", "mark", "tombstones", "expiring", "mirrors" -> "GET";
           case "record" -> "GET, PUT";
           case "fetch", "merge", "forget", "in-touch", "queued", "references" -> "POST";
           default -> null;

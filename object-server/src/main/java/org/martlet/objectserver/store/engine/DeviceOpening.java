@@ -198,7 +198,16 @@ final class DeviceOpening {
     StartNotes notes = new StartNotes(format, blobIds, table);
     return new Opened(
         new DeviceParts(
-            index, log.volumes(), writer, blobs, sequences, notes, health, config.kind()),
+            index,
+            log.volumes(),
+            writer,
+            blobs,
+            sequences,
+            notes,
+            health,
+            config.kind(),
+            new MirrorLimits(config.queue().mirrorEntries()),
+            environment.clock()),
         new RecoveryReport(
             rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept));
   }

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
+import java.time.InstantSource;
 import org.martlet.common.disk.DiskKind;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.volume.BlobFiles;
@@ -16,7 +17,9 @@ record DeviceParts(
     Sequences sequences,
     StartNotes notes,
     DeviceHealth health,
-    DiskKind kind) {
+    DiskKind kind,
+    MirrorLimits mirrorLimits,
+    InstantSource clock) {
   RecordReader records() {
     return new RecordReader(volumes);
   }

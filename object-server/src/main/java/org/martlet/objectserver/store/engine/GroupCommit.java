@@ -25,6 +25,7 @@ import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.MirroredChange;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -60,6 +61,7 @@ final class GroupCommit {
   private final BlobRemover remover;
   private final IndexChange change;
   private final GroupLog log;
+  private final MirrorLog mirrors;
   private final List<Runnable> answers = new ArrayList<>();
   private final List<StagedBlob> unused = new ArrayList<>();
   private final List<Long> quarantined = new ArrayList<>();
@@ -73,6 +75,7 @@ final class GroupCommit {
     this.queue = queue;
     this.change = parts.index().change();
     this.log = new GroupLog(parts, change);
+    this.mirrors = new MirrorLog(parts, change, log);
   }
 
   /// Decides all requests and makes the changes durable and visible. Call [#answer] afterwards to
@@ -262,8 +265,8 @@ final class GroupCommit {
         switch (plan) {
           case Plan.Answer answer -> answer.outcome();
           case Plan.Write write -> {
-            if (mutation instanceof Mutation.Attended attended && attended.event().isPresent()) {
-              leave(attended.event().get(), write, current);
+            if (mutation instanceof Mutation.Attended attended) {
+              attend(attended, write, current);
             }
             yield write(write, mutation, current);
           }
@@ -275,6 +278,16 @@ final class GroupCommit {
     }
     CompletableFuture<MutationOutcome> future = request.answer();
     answers.add(() -> future.complete(outcome));
+  }
+
+  private void attend(Mutation.Attended attended, Plan.Write write, Current current)
+      throws IOException {
+    if (attended.event().isPresent()) {
+      leave(attended.event().get(), write, current);
+    }
+    for (MirroredChange mirrored : attended.mirrored()) {
+      mirrors.add(mirrored);
+    }
   }
 
   /// Writes the event of a change; none if a deletion found nothing to delete.
@@ -423,7 +436,13 @@ final class GroupCommit {
     IndexEntry entry = change.get(request.key());
     boolean unchanged = entry != null && isSamePlace(entry, request.damaged());
     if (entry != null && unchanged) {
-      log.gone(RecordKind.QUARANTINE, request.key(), entry, entry.oldestVolume());
+      if (request.key().facet() == Facet.MIRROR) {
+        mirrors.markGap(MirroredChange.queueOf(request.key()));
+      }
+      // A damaged gap mark has just been replaced.
+      if (log.written(request.key()) == null) {
+        log.gone(RecordKind.QUARANTINE, request.key(), entry, entry.oldestVolume());
+      }
       if (entry.body() instanceof BodyLocation.InBlob blob) {
         quarantined.add(blob.id());
       }

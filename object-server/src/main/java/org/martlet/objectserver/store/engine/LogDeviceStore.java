@@ -32,6 +32,8 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.model.QueueId;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.recon.AuditReport;
@@ -43,6 +45,7 @@ import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
+import org.martlet.objectserver.index.MirrorIndex;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.index.PolicyCounts;
 import org.martlet.objectserver.state.ObjectClocks;
@@ -697,6 +700,27 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public long queueChanges() {
     return parts.index().queueChanges();
+  }
+
+  @Override
+  public long mirrorChanges() {
+    return parts.index().mirrors().changes();
+  }
+
+  @Override
+  public List<MirrorIndex.Backlog> mirrorBacklogs() {
+    return parts.index().mirrors().backlogs();
+  }
+
+  @Override
+  public List<MirrorIndex.Queued> mirrorEntries(QueueId queue, Timestamp after, int limit)
+      throws StoreFault {
+    return query(index -> index.mirrors().entries(queue, after, limit));
+  }
+
+  @Override
+  public Optional<Instant> wholeSince() throws StoreFault {
+    return passes.wholeSince();
   }
 
   @Override

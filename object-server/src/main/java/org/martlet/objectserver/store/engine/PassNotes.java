@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +31,7 @@ final class PassNotes {
   private final DeviceHealth health;
   private final LastPass last;
   private final Set<Integer> wholeIn = ConcurrentHashMap.newKeySet();
+  private volatile Optional<Instant> wholeSince = Optional.empty();
 
   PassNotes(Disk disk, Path root, String service, DeviceHealth health) {
     this.disk = disk;
@@ -82,7 +84,24 @@ final class PassNotes {
     return wholeIn.stream().sorted().toList();
   }
 
-  /// Only the file's existence counts, so it is written once.
+  /// The earliest time in the notes of [#caughtUp].
+  Optional<Instant> wholeSince() throws StoreFault {
+    if (wholeSince.isEmpty()) {
+      health.checkReadable();
+      wholeSince = wholeIn.stream().map(this::caughtUpAt).min(Comparator.naturalOrder());
+    }
+    return wholeSince;
+  }
+
+  private Instant caughtUpAt(int policy) {
+    try {
+      return read(whole(policy)).orElse(Instant.EPOCH);
+    } catch (StoreFault damaged) {
+      return Instant.EPOCH;
+    }
+  }
+
+  /// The note is written once.
   void caughtUp(int policy, Instant moment) throws StoreFault {
     if (!knowsAll(policy)) {
       write(whole(policy), moment, Duration.ZERO);
