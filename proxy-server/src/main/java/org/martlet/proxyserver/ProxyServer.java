@@ -48,6 +48,7 @@ import org.martlet.proxyserver.s3.S3Api;
 import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
+import org.martlet.proxyserver.s3.replication.BucketReplication;
 import org.martlet.proxyserver.usage.QuotaService;
 import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.SmallObjects;
@@ -387,6 +388,7 @@ public final class ProxyServer implements AutoCloseable {
             services.keys(),
             services.names(),
             services.foreignIds(),
+            new BucketReplication(services.containers(), services.mirrors(), services.remotes()),
             new Grantees(access::mayMeanAnybody),
             rules,
             cluster.eventReceivers(),

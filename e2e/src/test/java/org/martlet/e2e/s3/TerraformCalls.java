@@ -324,8 +324,8 @@ final class TerraformCalls {
       refused("NotImplemented", "encrypted_disks", () -> encryptByDefault(s3, bucket));
     }
     refused(
-        "NotImplemented",
-        "replication",
+        "MalformedXML",
+        "Rule",
         () ->
             s3.putBucketReplication(
                 to -> to.bucket(bucket).replicationConfiguration(with -> with.role("r"))));

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Dates;
 import org.martlet.common.protocol.S3Row;
@@ -55,9 +56,13 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
   ///
   /// @param lock its attributes; empty if it cannot be locked
   /// @param encryption empty if the object has gone
-  record Details(Optional<Headers> lock, Optional<Encryption> encryption) {
-    static final Details PLAIN = new Details(Optional.empty(), Optional.of(Encryption.NONE));
-    static final Details GONE = new Details(Optional.empty(), Optional.empty());
+  record Details(
+      Optional<Headers> lock,
+      Optional<Encryption> encryption,
+      Optional<ReplicationStatus> replication) {
+    static final Details PLAIN =
+        new Details(Optional.empty(), Optional.of(Encryption.NONE), Optional.empty());
+    static final Details GONE = new Details(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /// Adds a line of CSV. Keys are percent-encoded, so that they cannot break it.
@@ -93,7 +98,8 @@ record Columns(ObjectPath bucket, boolean hasVersions, List<Field> optional) {
       case OWNER -> bucket.account();
       case LOCKED_UNTIL, LOCK_MODE, LEGAL_HOLD ->
           details.lock.map(of -> lock(field, of)).orElse("");
-      case REPLICATION, TIER -> "";
+      case REPLICATION -> details.replication.map(ReplicationStatus::name).orElse("");
+      case TIER -> "";
     };
   }
 

@@ -3,8 +3,8 @@ package org.martlet.jobs.inventory;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The optional columns of reports, in Amazon's order. Listings know all of them except locks and
-/// encryption.
+/// The optional columns of reports, in Amazon's order. Listings know all of them except
+/// replication, locks and encryption.
 public enum Field {
   SIZE("Size"),
   LAST_MODIFIED("LastModifiedDate"),

@@ -13,6 +13,7 @@ import java.util.function.LongConsumer;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
+import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.InventoryAttributes;
@@ -20,6 +21,7 @@ import org.martlet.common.protocol.S3Row;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.inventory.ReportJob.Stage;
 import org.martlet.storageservice.container.BucketEncryption;
+import org.martlet.storageservice.container.BucketMirrors;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
@@ -100,7 +102,7 @@ final class ReportWork {
         return Optional.empty();
       }
       boolean hasLocks = columns.haveLocks() && ObjectLockConfiguration.of(present).isPresent();
-      state = save(withAnother(state, hasLocks, counter));
+      state = save(withAnother(state, hasLocks, present.mirrors(), counter));
     } while (state.stage() == Stage.LISTING && services.clock().instant().isBefore(end));
     return Optional.of(state);
   }
@@ -112,10 +114,11 @@ final class ReportWork {
   }
 
   /// Looks at a version, or at the current object where versions are not listed. It needs no key.
-  private Columns.Details details(S3Row row, boolean hasLocks, boolean mayBeEncrypted)
+  private Columns.Details details(
+      S3Row row, boolean hasLocks, boolean needsHead, BucketMirrors mirrors)
       throws InterruptedException {
     boolean isLockable = hasLocks && !row.version().equals(ObjectVersions.UNVERSIONED);
-    if (row.isDeletion() || !(isLockable || mayBeEncrypted)) {
+    if (row.isDeletion() || !(isLockable || needsHead)) {
       return Columns.Details.PLAIN;
     }
     services.budget().pay(1, ROW_BYTES);
@@ -133,7 +136,8 @@ final class ReportWork {
       found.discard();
       return new Columns.Details(
           isLockable ? Optional.of(found.attributes()) : Optional.empty(),
-          Optional.of(ContentStorage.encryptionOf(found)));
+          Optional.of(ContentStorage.encryptionOf(found)),
+          ReplicationStatus.of(mirrors.all(), row.name(), found.head()));
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Columns.Details.GONE;
@@ -143,7 +147,8 @@ final class ReportWork {
   }
 
   /// @param hasLocks whether each row takes a request
-  private ReportJob withAnother(ReportJob state, boolean hasLocks, LongConsumer counter)
+  private ReportJob withAnother(
+      ReportJob state, boolean hasLocks, BucketMirrors mirrors, LongConsumer counter)
       throws InterruptedException {
     // The files grow with their number: the state that names them has a limit.
     long lookups = MOST_LOOKUPS * (1L + state.files().size() / 100);
@@ -159,9 +164,11 @@ final class ReportWork {
       List<S3Row> rows = page.all();
       isLast = rows.isEmpty();
       if (!isLast) {
-        boolean mayBeEncrypted = columns.haveEncryption() && page.hasEncrypted();
-        file.add(rows, row -> details(row, hasLocks, mayBeEncrypted));
-        lookups -= hasLocks || mayBeEncrypted ? rows.size() : 0;
+        boolean needsHead =
+            (columns.haveEncryption() && page.hasEncrypted())
+                || (columns.optional().contains(Field.REPLICATION) && mirrors.needVersioning());
+        file.add(rows, row -> details(row, hasLocks, needsHead, mirrors));
+        lookups -= hasLocks || needsHead ? rows.size() : 0;
         place = WholeListing.Position.after(rows.getLast());
       }
     } while (!isLast && file.size() < services.fileBytes() && lookups > 0);

@@ -337,7 +337,7 @@ public final class RequestContext {
   }
 
   /// Whether the sender may have an effect.
-  Verdict verdict(Effect effect, ContainerInfo container, PolicyRequest.Facts facts) {
+  public Verdict verdict(Effect effect, ContainerInfo container, PolicyRequest.Facts facts) {
     return authorizer.decide(principal(), effect, container, facts);
   }
 

@@ -12,6 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeRequest;
 import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Response;
+import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.Versioning;
@@ -29,6 +30,7 @@ import org.martlet.proxyserver.s3.lock.LockFields;
 import org.martlet.proxyserver.s3.multipart.PartReads;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.storageservice.MarkedEtags;
+import org.martlet.storageservice.container.BucketMirrors;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.large.ContentStorage;
 import org.martlet.storageservice.large.StaticLargeObjects;
@@ -47,6 +49,7 @@ final class ObjectReads {
   private final PartReads parts;
   private final PartList list;
   private final LifecycleHeaders lifecycle;
+  private final Function<ObjectPath, BucketMirrors> mirrors;
 
   /// Lists the parts of an object, see [StaticLargeObjects#parts].
   @FunctionalInterface
@@ -60,11 +63,13 @@ final class ObjectReads {
       Objects objects,
       PartList list,
       Function<ObjectPath, Versioning> versioning,
-      LifecycleHeaders lifecycle) {
+      LifecycleHeaders lifecycle,
+      Function<ObjectPath, BucketMirrors> mirrors) {
     this.objects = objects;
     this.list = list;
     this.versioning = versioning;
     this.lifecycle = lifecycle;
+    this.mirrors = mirrors;
     this.parts = new PartReads(objects);
   }
 
@@ -91,6 +96,9 @@ final class ObjectReads {
     EncryptionHeaders.show(ContentStorage.encryptionOf(found), headers);
     VersionIds.show(found.attributes(), versioning.apply(request.object()), headers);
     showRegisters(request, found, headers);
+    ReplicationStatus.of(
+            mirrors.apply(found.path()).all(), String.valueOf(found.path().object()), found.head())
+        .ifPresent(status -> headers.set("x-amz-replication-status", status.name()));
     if (request.versionId().isEmpty()) {
       lifecycle.ofRead(request.object(), found.head(), headers);
     } else {

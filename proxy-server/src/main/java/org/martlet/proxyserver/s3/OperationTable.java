@@ -87,7 +87,12 @@ final class OperationTable {
         new Listings(services.accounts(), containers, secret, limits.rows(), layers.heap());
     this.missingKeys = new MissingKeys(containers);
     this.reads =
-        new ObjectReads(layers.objects(), layers.joined()::parts, layers.versions()::of, lifecycle);
+        new ObjectReads(
+            layers.objects(),
+            layers.joined()::parts,
+            layers.versions()::of,
+            lifecycle,
+            object -> containers.info(object).mirrors());
     this.deleteObjects = new DeleteObjects(writes, buckets, rules);
     this.multipart = new MultipartRequests(services, writes, encryption, acls, answers, lifecycle);
     this.tags = new TagRequests(services);
@@ -96,6 +101,7 @@ final class OperationTable {
             containers,
             new BucketLifecycle(containers, layers.classes()),
             new Inventories(containers, services.access(), layers.versions(), encryption),
+            services.replication(),
             encryption);
     this.notifications =
         new Notifications(containers, layers.versions(), services.eventReceivers());
@@ -161,15 +167,15 @@ final class OperationTable {
       case GET_BUCKET_NOTIFICATION_CONFIGURATION ->
           notifications.get(request.caller(), request.bucket());
       case PUT_BUCKET_NOTIFICATION_CONFIGURATION -> setNotifications(request);
+      case GET_BUCKET_REPLICATION, PUT_BUCKET_REPLICATION, DELETE_BUCKET_REPLICATION ->
+          set.replication(request);
       case GET_BUCKET_LOCATION,
           GET_BUCKET_VERSIONING,
           GET_BUCKET_ACCELERATE_CONFIGURATION,
           GET_BUCKET_LOGGING,
-          GET_BUCKET_REQUEST_PAYMENT,
-          GET_BUCKET_REPLICATION ->
+          GET_BUCKET_REQUEST_PAYMENT ->
           settings.ofBucket(request.caller(), request.bucket(), request.operation());
-      case PUT_BUCKET_LOGGING, PUT_BUCKET_REQUEST_PAYMENT, DELETE_BUCKET_REPLICATION ->
-          keepSetting(request);
+      case PUT_BUCKET_LOGGING, PUT_BUCKET_REQUEST_PAYMENT -> keepSetting(request);
     };
   }
 

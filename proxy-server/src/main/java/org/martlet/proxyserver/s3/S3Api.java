@@ -23,6 +23,7 @@ import org.martlet.proxyserver.s3.encryption.EncryptionOffer;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
+import org.martlet.proxyserver.s3.replication.BucketReplication;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.PresignedUrlFields;
@@ -85,6 +86,7 @@ public final class S3Api implements Filter.Next {
       ScopeKeys keys,
       BucketNames names,
       ForeignIds foreignIds,
+      BucketReplication replication,
       Grantees grantees,
       Rule rule,
       Set<String> eventReceivers,

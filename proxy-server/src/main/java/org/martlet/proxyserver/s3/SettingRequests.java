@@ -8,6 +8,7 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.inventory.Inventories;
 import org.martlet.proxyserver.s3.inventory.InventoryId;
 import org.martlet.proxyserver.s3.lifecycle.BucketLifecycle;
+import org.martlet.proxyserver.s3.replication.BucketReplication;
 import org.martlet.proxyserver.s3.settings.AccessSettings;
 import org.martlet.proxyserver.s3.settings.CorsSetting;
 import org.martlet.proxyserver.s3.settings.EncryptionSetting;
@@ -23,12 +24,14 @@ final class SettingRequests {
   private final WebsiteSetting website;
   private final OwnershipSetting ownership;
   private final Inventories inventories;
+  private final BucketReplication replication;
   private final EncryptionSetting encryption;
 
   SettingRequests(
       Containers containers,
       BucketLifecycle lifecycle,
       Inventories inventories,
+      BucketReplication replication,
       EncryptionOffer encryption) {
     this.access = new AccessSettings(containers);
     this.lifecycle = lifecycle;
@@ -36,6 +39,7 @@ final class SettingRequests {
     this.website = new WebsiteSetting(containers);
     this.ownership = new OwnershipSetting(containers);
     this.inventories = inventories;
+    this.replication = replication;
     this.encryption = new EncryptionSetting(containers, encryption);
   }
 
@@ -83,6 +87,17 @@ final class SettingRequests {
       case GET -> lifecycle.read(caller, bucket);
       case PUT -> lifecycle.replace(caller, bucket, request.headers(), request.document());
       case DELETE -> lifecycle.remove(caller, bucket);
+      case HEAD, POST -> throw new S3Exception(ErrorCode.METHOD_NOT_ALLOWED);
+    };
+  }
+
+  Response replication(S3Request request) throws InterruptedException {
+    ObjectPath bucket = request.bucket();
+    S3Caller caller = request.caller();
+    return switch (request.operation().method()) {
+      case GET -> replication.read(caller, bucket);
+      case PUT -> replication.put(request.context(), caller, bucket, request.document());
+      case DELETE -> replication.remove(caller, bucket);
       case HEAD, POST -> throw new S3Exception(ErrorCode.METHOD_NOT_ALLOWED);
     };
   }

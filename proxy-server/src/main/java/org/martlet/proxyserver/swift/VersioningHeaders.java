@@ -54,6 +54,9 @@ final class VersioningHeaders {
       throw new ApiException(
           409, "The container has Object Lock, so versioning cannot be switched off.");
     }
+    if (!isWanted && container.mirrors().needVersioning()) {
+      throw new ApiException(409, "Replication from or to this container needs versioning.");
+    }
     boolean isPossible =
         ContainerVersioning.of(container) != Versioning.NEVER
             || versions.isPossible(

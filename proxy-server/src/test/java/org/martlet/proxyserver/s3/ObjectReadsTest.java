@@ -38,7 +38,8 @@ class ObjectReadsTest {
           new Remembering(),
           (caller, whole, after, limit) -> List.of(),
           object -> Versioning.NEVER,
-          new LifecycleHeaders(bucket -> ContainerInfo.of(new Headers())));
+          new LifecycleHeaders(bucket -> ContainerInfo.of(new Headers())),
+          object -> ContainerInfo.missing().mirrors());
 
   private static S3Request request(String query, String... headers) {
     return asked("GET", query, headers);

@@ -213,7 +213,7 @@ class S3ArgumentsTest {
         "PUT /b?metadataAnnotationTable",
         "PUT /b?metadataInventoryTable",
         "PUT /b?metadataJournalTable",
-        "PUT /b?replication",
+        "POST /b?replication",
         "GET /b/k?ofNextYear amz-sdk-invocation-id:1",
       })
   void noOtherOperationOfAmazonIsServedAsThePlainOne(String request) {

@@ -39,16 +39,21 @@ public final class S3Writes {
   /// Streams a body of a known length, and closes it. Only the headers are signed: give its digest.
   public Reply put(String bucket, String name, Query query, Headers headers, Body body)
       throws SourceFault {
+    return stream("PUT", bucket, name, query, headers, body);
+  }
+
+  Reply stream(String method, String bucket, String name, Query query, Headers headers, Body body)
+      throws SourceFault {
     AtomicBoolean isSpent = new AtomicBoolean();
     return places.send(
-        new S3Places.Unsigned("PUT", bucket, name, query, headers, Optional.empty()),
+        new S3Places.Unsigned(method, bucket, name, query, headers, Optional.empty()),
         (server, target, signed) -> {
           if (isSpent.getAndSet(true)) {
             throw new SourceFault(
                 SourceFault.Kind.UNAVAILABLE,
                 "the bucket is in another region, where the next attempt goes");
           }
-          return http.send(server, new Request("PUT", target, signed, body));
+          return http.send(server, new Request(method, target, signed, body));
         });
   }
 

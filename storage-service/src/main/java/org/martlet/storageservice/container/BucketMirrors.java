@@ -9,6 +9,7 @@ import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
 
@@ -60,6 +61,12 @@ public final class BucketMirrors {
   /// The mirrors that send to it.
   public List<Inflow> inflows() {
     return understood(inflows);
+  }
+
+  /// Whether versions travel from or to it.
+  public boolean needVersioning() {
+    return !inflows().isEmpty()
+        || all().stream().anyMatch(mirror -> mirror.target().kind() != MirrorTarget.Kind.SWIFT);
   }
 
   /// Its own working mirror to the source of an inflow, if replication goes both ways.

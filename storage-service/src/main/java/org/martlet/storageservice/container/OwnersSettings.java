@@ -53,6 +53,9 @@ final class OwnersSettings {
     if (container.refusesAcls()) {
       settings.add(new Setting("ownership controls", Action.PUT_BUCKET_OWNERSHIP_CONTROLS));
     }
+    if (container.mirrors().needVersioning()) {
+      settings.add(new Setting("replication", Action.PUT_REPLICATION_CONFIGURATION));
+    }
     String inventory = FieldName.lower(ListingAttributes.INVENTORY);
     if (container.headers().keySet().stream().anyMatch(name -> name.startsWith(inventory))) {
       settings.add(new Setting("an inventory", Action.PUT_INVENTORY_CONFIGURATION));

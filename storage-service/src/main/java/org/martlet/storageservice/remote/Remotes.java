@@ -26,7 +26,7 @@ import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.seal.SealingKeys;
 
-/// The cluster's remotes. Only operators may reach this: a remote makes servers call its address.
+/// The cluster's remotes. Only operators may change them: a remote makes servers call its address.
 ///
 /// - Errors: a [Failure] for what is wrong here, a [SourceFault] for what is wrong there.
 /// - Threads: any; blocks.
@@ -178,6 +178,10 @@ public final class Remotes {
   /// @throws Failure `MISSING`, with a text for the operator
   public RemoteInfo get(String name) throws InterruptedException {
     return info(name, existing(name));
+  }
+
+  public Optional<RemoteInfo> find(String name) throws InterruptedException {
+    return objects.read(checked(name)).map(content -> info(name, StoredRemote.read(content)));
   }
 
   /// Logs in anew, and lists the buckets.

@@ -61,6 +61,8 @@ import org.martlet.storageservice.mirror.MirrorGaps;
 import org.martlet.storageservice.mirror.MirrorRefusals;
 import org.martlet.storageservice.mirror.Mirroring;
 import org.martlet.storageservice.mirror.Mirrors;
+import org.martlet.storageservice.mirror.Peer;
+import org.martlet.storageservice.mirror.RemotePeers;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
@@ -242,6 +244,11 @@ public record StorageService(
   /// What mirrors cannot send.
   public MirrorRefusals mirrorRefusals() {
     return new MirrorRefusals(own.in(Mirrors.ACCOUNT, "refusals", MirrorFinding.MAX_DOCUMENT));
+  }
+
+  /// The ways to other Martlets.
+  public Peer.Directory peers() {
+    return new RemotePeers(remotes);
   }
 
   /// The records of the buckets' mirrors.

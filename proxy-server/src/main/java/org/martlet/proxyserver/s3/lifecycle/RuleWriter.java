@@ -11,7 +11,7 @@ import org.martlet.common.protocol.S3Dates;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 
 /// Writes a `LifecycleConfiguration` with the elements that the client sent.
-final class RuleWriter {
+public final class RuleWriter {
   private final XmlWriter out = XmlWriter.answer("LifecycleConfiguration");
 
   private RuleWriter() {}
@@ -24,7 +24,7 @@ final class RuleWriter {
 
   private void rule(Rule rule) {
     out.start("Rule").element("ID", rule.id());
-    filter(rule.filter());
+    filter(rule.filter(), out);
     out.element("Status", rule.enabled() ? "Enabled" : "Disabled");
     rule.transitions().all().forEach(this::transition);
     rule.expiration().ifPresent(this::expiration);
@@ -38,7 +38,8 @@ final class RuleWriter {
     out.end();
   }
 
-  private void filter(RuleFilter filter) {
+  /// Rules of replication have the same filters.
+  public static void filter(RuleFilter filter, XmlWriter out) {
     if (filter.form() == RuleFilter.Form.PREFIX) {
       out.element("Prefix", filter.prefix().orElse(""));
       return;

@@ -62,8 +62,7 @@ public final class Settings {
       case GET_BUCKET_LOGGING -> XmlWriter.answer(LOGGING).response();
       case GET_BUCKET_REQUEST_PAYMENT ->
           XmlWriter.answer(PAYMENT).element("Payer", PAYER).response();
-      case GET_BUCKET_REPLICATION ->
-          throw missing(ErrorCode.REPLICATION_CONFIGURATION_NOT_FOUND, bucket);
+
       default -> throw new IllegalArgumentException(operation.text());
     };
   }
@@ -78,7 +77,6 @@ public final class Settings {
       throws InterruptedException {
     boolean isSo =
         switch (operation) {
-          case DELETE_BUCKET_REPLICATION -> true;
           case PUT_BUCKET_LOGGING ->
               new XmlReader().read(document.get(), NO_LOGGING).children().isEmpty();
           case PUT_BUCKET_REQUEST_PAYMENT ->
@@ -94,7 +92,7 @@ public final class Settings {
           operation.text() + " cannot change the setting " + operation.subresource() + " here.");
     }
     containers.fresh(caller, bucket);
-    return Response.empty(operation.method() == S3Operation.Method.DELETE ? 204 : 200);
+    return Response.empty(200);
   }
 
   /// The answer for a setting that was never set.

@@ -57,6 +57,11 @@ public final class VersioningSetting {
           "An Object Lock configuration is present on this bucket, so the versioning state cannot"
               + " be changed.");
     }
+    if (wanted == Versioning.SUSPENDED && before.mirrors().needVersioning()) {
+      throw new S3Exception(
+          ErrorCode.INVALID_BUCKET_STATE,
+          "Replication from or to this bucket needs versioning. Delete the replication configuration at its source first.");
+    }
     if (ContainerVersioning.of(before) == Versioning.NEVER) {
       versions.mustBeKept(caller, bucket, before.policy());
     }

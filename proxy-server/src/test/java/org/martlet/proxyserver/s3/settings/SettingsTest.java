@@ -69,21 +69,8 @@ class SettingsTest {
     assertThat(ofBucket(operation)).isEqualTo(document);
   }
 
-  @Test
-  void replicationIsNotThere() {
-    assertThatThrownBy(() -> ofBucket(S3Operation.GET_BUCKET_REPLICATION))
-        .isInstanceOfSatisfying(
-            S3Exception.class,
-            refusal -> {
-              assertThat(refusal.code().text()).isEqualTo("ReplicationConfigurationNotFoundError");
-              assertThat(refusal.code().status()).isEqualTo(404);
-              assertThat(refusal.details()).containsEntry("BucketName", "b");
-            });
-  }
-
   @ParameterizedTest
   @CsvSource({
-    "DELETE_BUCKET_REPLICATION, '', 204",
     "PUT_BUCKET_LOGGING, <BucketLoggingStatus/>, 200",
     "PUT_BUCKET_REQUEST_PAYMENT, <RequestPaymentConfiguration><Payer>BucketOwner</Payer>"
         + "</RequestPaymentConfiguration>, 200",
