@@ -10,6 +10,8 @@ import org.martlet.background.backend.ObjectView;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.common.event.EventKind;
+import org.martlet.common.lifecycle.Days;
+import org.martlet.common.mirror.Replica;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceChange;
@@ -32,9 +34,9 @@ final class ExpiredVersions {
   private final ObjectReader reader;
   private final Deletion deletion;
 
-  /// Tells whether an import may still bring a successor of a version.
+  /// Tells whether an import or a mirror may still bring a successor of a version.
   @FunctionalInterface
-  interface OpenImports {
+  interface Sources {
     boolean mayReplace(ObjectHead version) throws ReplicaFault;
   }
 
@@ -47,21 +49,25 @@ final class ExpiredVersions {
 
   /// @param place of one version
   /// @param due the latest expiry to carry out, in seconds since the epoch
-  void hide(Place place, long due, OpenImports imports, ServiceProgress progress)
-      throws ReplicaFault {
+  void hide(Place place, long due, Sources sources, ServiceProgress progress) throws ReplicaFault {
     ObjectView view = reader.readAll(place).view();
     Optional<ObjectHead> expired =
         view.live().filter(head -> head.hideAt() > 0 && head.hideAt() <= due);
     if (view.known() < place.majority()) {
       progress.left();
-    } else if (expired.isPresent()
-        && !(leavesRoomForCopy(expired.get()) && imports.mayReplace(expired.get()))) {
+    } else if (expired.isPresent() && !waitsForSource(expired.get(), sources)) {
       if (isHidden(place, expired.get()) && endExpiry(place, view, expired.get())) {
         progress.done();
       } else {
         progress.left();
       }
     }
+  }
+
+  /// The source of a replica may have extended the expiry. It sends that, or its delete marker.
+  private static boolean waitsForSource(ObjectHead version, Sources sources) throws ReplicaFault {
+    return (leavesRoomForCopy(version) || Replica.of(version).isPresent())
+        && sources.mayReplace(version);
   }
 
   /// Whether a majority has a delete marker or another version in front of this one. The marker
@@ -85,9 +91,11 @@ final class ExpiredVersions {
   /// its marker.
   private static Timestamp markerClock(ObjectHead version) {
     Timestamp at = Expirer.tombstoneClock(version.data(), version.hideAt());
-    return hasCopiedExpiry(version)
-        ? ForeignClock.above(ForeignClock.of(at.ticks(), 0, 0, false), version.data())
-        : at;
+    if (hasCopiedExpiry(version)) {
+      return ForeignClock.above(ForeignClock.of(at.ticks(), 0, 0, false), version.data());
+    }
+    // Mirrors must tell it from the marker of a lifecycle rule.
+    return Days.isOfRule(at) ? new Timestamp(at.ticks(), 1) : at;
   }
 
   /// Whether a later version of the source could come below the marker. A name that was hidden

@@ -17,6 +17,7 @@ import org.martlet.background.backend.Place;
 import org.martlet.background.backend.ReplicaState;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.event.EventKind;
+import org.martlet.common.mirror.Replica;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -53,8 +54,8 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   private final ObjectReader reader;
   private final ExpiredVersions versions;
 
-  /// Whether a bucket has an open import; for one page.
-  private final Map<ObjectPath, Boolean> importing = new ConcurrentHashMap<>();
+  /// The settings of buckets with copies; for one page.
+  private final Map<ObjectPath, ContainerReplicas> buckets = new ConcurrentHashMap<>();
 
   /// @param events makes the events of deletions
   /// @param devices of this node with objects
@@ -78,7 +79,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     Page.eachPage(
         after -> device.source().expiring(due, after, PAGE),
         objects -> {
-          importing.clear();
+          buckets.clear();
           backends
               .workers(config.concurrency())
               .each(objects, object -> expire(device, object, due));
@@ -122,20 +123,25 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   /// The source of an open import may write the name anew, and a tombstone would keep that out as a
   /// client's deletion. A delete marker would hide what it has written before the expiry.
   private boolean mayBeCopiedAgain(Expiring object, ObjectHead live) throws ReplicaFault {
-    if (!ForeignClock.is(live.data())) {
+    Optional<String> inflow =
+        Replica.of(live)
+            .filter(any -> object.hides())
+            .map(replica -> ListingAttributes.INFLOW + replica.from());
+    if (!ForeignClock.is(live.data()) && inflow.isEmpty()) {
       return false;
     }
     ObjectPath bucket =
         ObjectPath.container(object.path().account(), String.valueOf(object.path().container()));
-    Boolean isOpen = importing.get(bucket);
-    if (isOpen == null) {
-      isOpen =
-          ContainerReplicas.ask(backends, bucket)
-              .any(
-                  told -> ListingAttributes.isOpenImport(told.getOr(ListingAttributes.IMPORT, "")));
-      importing.put(bucket, isOpen);
+    ContainerReplicas settings = buckets.get(bucket);
+    if (settings == null) {
+      settings = ContainerReplicas.ask(backends, bucket);
+      buckets.put(bucket, settings);
     }
-    return isOpen;
+    return settings.any(
+        told ->
+            inflow.isPresent()
+                ? !told.getOr(inflow.get(), "").isEmpty()
+                : ListingAttributes.isOpenImport(told.getOr(ListingAttributes.IMPORT, "")));
   }
 
   /// Whether no primary before this one answers and has the object as expired.

@@ -1,6 +1,7 @@
 package org.martlet.storageservice;
 
 import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -74,6 +75,7 @@ import org.martlet.storageservice.usage.OpenPartsCache;
 /// @param holds keeps the parts of uploads that requests use
 /// @param hedging decides when reads ask one more device
 /// @param heap the memory for all requests of the proxy
+/// @param quotas puts the layer that enforces quotas over another one
 public record ObjectLayers(
     Objects objects,
     Objects stored,
@@ -91,7 +93,8 @@ public record ObjectLayers(
     Coding coding,
     PartHolds holds,
     Hedging hedging,
-    SharedMemory heap) {
+    SharedMemory heap,
+    UnaryOperator<Objects> quotas) {
 
   /// @param timestamps the only source of timestamps in this process
   /// @param maxSize the largest body that is stored, inclusive
@@ -165,7 +168,8 @@ public record ObjectLayers(
         coding,
         holds,
         hedging,
-        heap);
+        heap,
+        UnaryOperator.identity());
   }
 
   /// The storage classes that users may choose.
@@ -182,9 +186,9 @@ public record ObjectLayers(
   /// The same layers, with those that enforce quotas and admit storage classes.
   public ObjectLayers withQuotas(
       ObjectAccess access, StoragePolicies policies, OpenPartsCache open, CurrentUsage usage) {
-    Objects limited =
-        new ClassedObjects(
-            new QuotaObjects(objects, access, policies, open, usage), access, classes(), dynamic);
+    UnaryOperator<Objects> limiting =
+        below -> new QuotaObjects(below, access, policies, open, usage);
+    Objects limited = new ClassedObjects(limiting.apply(objects), access, classes(), dynamic);
     return new ObjectLayers(
         limited,
         stored,
@@ -202,6 +206,7 @@ public record ObjectLayers(
         coding,
         holds,
         hedging,
-        heap);
+        heap,
+        limiting);
   }
 }

@@ -72,6 +72,9 @@ final class DueObjects {
       // A delete marker with this clock would hide nothing. Within two days the clock is later.
       return Outcome.STAYS;
     }
+    if (container.owes(name, view)) {
+      return Outcome.LEFT;
+    }
     Versioning versioning = container.versioning();
     EventKind kind =
         versioning == Versioning.NEVER ? EventKind.EXPIRED : EventKind.EXPIRED_AND_HIDDEN;

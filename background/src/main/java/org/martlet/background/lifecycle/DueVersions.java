@@ -74,6 +74,9 @@ final class DueVersions {
     if (isMarker ? !current.isOnly(written.get()) : current.has(written.get())) {
       return Outcome.STAYS;
     }
+    if (container.owes(listed.name(), view)) {
+      return Outcome.LEFT;
+    }
     // A client may make an old version current again in the meantime.
     DeleteVersion command = new DeleteVersion(version, !isMarker, false, false);
     Timestamp clock = Days.removal(written.get(), container.today());

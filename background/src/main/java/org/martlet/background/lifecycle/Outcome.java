@@ -6,6 +6,6 @@ enum Outcome {
   DONE,
   /// It is not due, or no longer exists.
   STAYS,
-  /// Too few replicas answered, or they do not agree yet.
+  /// Too few replicas answered, they do not agree yet, or a mirror has yet to send it.
   LEFT
 }

@@ -4,8 +4,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ContainerReplicas;
+import org.martlet.background.backend.ObjectView;
 import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Rules;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
@@ -27,18 +31,21 @@ record RuledContainer(
     String rules,
     String versions,
     String imported,
+    List<Mirror> mirrors,
     long today,
     List<RingDevice> answering) {
 
   /// The values on which replicas must agree.
-  private record Told(int policy, String rules, String versions, String imported) {
+  private record Told(
+      int policy, String rules, String versions, String imported, List<Mirror> mirrors) {
     static Told of(Headers headers) {
       String policy = headers.getOr(BackendHeaders.POLICY_INDEX, "");
       return new Told(
           policy.matches("[0-9]{1,9}") ? Integer.parseInt(policy) : 0,
           headers.getOr(ListingAttributes.LIFECYCLE, ""),
           headers.getOr(ListingAttributes.VERSIONING, ""),
-          headers.getOr(ListingAttributes.IMPORT, ""));
+          headers.getOr(ListingAttributes.IMPORT, ""),
+          MirrorSettings.read(headers::get));
     }
   }
 
@@ -47,12 +54,18 @@ record RuledContainer(
     return policy == before.policy
         && rules.equals(before.rules)
         && versions.equals(before.versions)
-        && imported.equals(before.imported);
+        && imported.equals(before.imported)
+        && mirrors.equals(before.mirrors);
   }
 
   /// Whether its rules rest, because versions may still arrive.
   boolean isImporting() {
     return ListingAttributes.isOpenImport(imported);
+  }
+
+  /// Whether a mirror has yet to send this version, which must not be removed before.
+  boolean owes(String name, ObjectView version) {
+    return version.live().filter(head -> ReplicationStatus.isOwed(mirrors, name, head)).isPresent();
   }
 
   ObjectPath object(String name) {
@@ -76,13 +89,19 @@ record RuledContainer(
       throw replicas.unavailable(
           "its lifecycle rules do not apply, because X-Versions-Location or X-History-Location is set");
     }
-    Told all = replicas.agreed(Told::of, "rules");
+    Told all;
+    try {
+      all = replicas.agreed(Told::of, "rules");
+    } catch (IllegalArgumentException e) {
+      throw replicas.unavailable("this release does not understand its mirrors");
+    }
     return new RuledContainer(
         path,
         all.policy,
         all.rules,
         all.versions,
         all.imported,
+        all.mirrors,
         replicas.today(),
         replicas.answering());
   }

@@ -161,7 +161,7 @@ final class AccountReferences {
           new JoinedListing<>(
               backends, backends.place(from), Backends.ofPolicy(policy), JoinedListing.OBJECTS);
       if (!areToParts()) {
-        mustNotImport(from, listing.imports());
+        mustTakeNoCopies(from, listing);
       }
       for (List<ListedObject> page = listing.page(); !page.isEmpty(); page = listing.page()) {
         if (containers.containsKey(nameOf(from))) {
@@ -179,9 +179,16 @@ final class AccountReferences {
     }
   }
 
-  /// An import may bring segments long before their manifest, and both with old dates. Its parts
+  /// A source may bring segments long before their manifest, and both with old dates. Its parts
   /// have an open upload.
-  private void mustNotImport(ObjectPath container, Set<String> records) throws ReplicaFault {
+  private void mustTakeNoCopies(ObjectPath container, JoinedListing<?> listing)
+      throws ReplicaFault {
+    if (listing.receives()) {
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE,
+          container + " receives replicas, so the account's segments stay");
+    }
+    Set<String> records = listing.imports();
     boolean isNew = imports.addAll(records) && hasRead;
     if (isNew || records.stream().anyMatch(ListingAttributes::isOpenImport)) {
       throw new ReplicaFault(

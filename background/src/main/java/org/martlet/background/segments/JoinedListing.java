@@ -13,6 +13,7 @@ import org.martlet.background.backend.Listings;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Reply;
 import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Inflow;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingAttributes;
@@ -35,6 +36,7 @@ final class JoinedListing<R> {
   private final Rows<R> rows;
   private final List<Replica> replicas = new ArrayList<>();
   private final Set<String> imports = new HashSet<>();
+  private boolean receives;
 
   /// How to read rows.
   ///
@@ -93,6 +95,11 @@ final class JoinedListing<R> {
     return imports;
   }
 
+  /// Whether a replica has shown that a mirror or container sync may send to the container.
+  boolean receives() {
+    return receives;
+  }
+
   /// The next rows; empty after the last.
   List<R> page() throws ReplicaFault {
     List<R> page = new ArrayList<>();
@@ -148,6 +155,9 @@ final class JoinedListing<R> {
           backends.ask(device, place, "GET", Listings.query(PAGE, marker) + more, headers);
       isKnown = reply.isSuccess();
       Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
+      receives |=
+          !Inflow.in(reply.headers()).isEmpty()
+              || !reply.headers().getOr("X-Container-Sync-Key", "").isEmpty();
       return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
     }
 

@@ -103,6 +103,20 @@ public final class ObjectLockProtocol {
       boolean bypass,
       Optional<String> event)
       throws InterruptedException, Refusal {
+    set(target, version, () -> registers, bypass, event);
+  }
+
+  /// Chooses registers after each claim. They are set only if no other decision has come since.
+  @FunctionalInterface
+  public interface Change {
+    /// @return none to leave the version as it is
+    Map<Register, String> registers() throws InterruptedException;
+  }
+
+  /// The same for registers that depend on the version's state.
+  public void set(
+      Target target, VersionId version, Change change, boolean bypass, Optional<String> event)
+      throws InterruptedException, Refusal {
     Subject subject = new Subject(target, version, bypass, event);
     for (int attempt = 1; attempt <= attempts; attempt++) {
       Optional<Claim> claim = subject.claim();
@@ -111,8 +125,11 @@ public final class ObjectLockProtocol {
         if (standing.isToGo() && subject.end(claim.get(), standing)) {
           throw new Refusal(Reason.MISSING);
         }
-        if (!standing.isToGo() && subject.decide(claim.get(), registers, false)) {
-          return;
+        if (!standing.isToGo()) {
+          Map<Register, String> registers = change.registers();
+          if (registers.isEmpty() || subject.decide(claim.get(), registers, false)) {
+            return;
+          }
         }
       }
       pause.after(attempt);

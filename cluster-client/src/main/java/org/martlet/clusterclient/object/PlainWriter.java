@@ -99,6 +99,7 @@ public final class PlainWriter {
       Timestamp clock, Target target, DeviceCommand command, Optional<Herald> herald) {
     Write write = new Write(target, command, Optional.empty(), herald);
     write.change = command.at(clock);
+    write.isCopy = true;
     return write;
   }
 
@@ -108,6 +109,7 @@ public final class PlainWriter {
     private final Placement placement;
     private final Optional<Herald> herald;
     private volatile DeviceChange change;
+    private boolean isCopy;
 
     private Write(
         Target target, DeviceCommand command, Optional<String> event, Optional<Herald> herald) {
@@ -212,7 +214,7 @@ public final class PlainWriter {
               && put.attributes().contains(Attributes.CODED);
       return new WriteRules(
           cluster.durability(placement),
-          isCoded || ForeignClock.is(at())
+          isCoded || isCopy || ForeignClock.is(at())
               ? new MajorityRule(placement.electorate(), Consistency.STRONG)
               : cluster.majority(placement, target.policy()),
           change.isTentative() ? Conflicts.OUTBID : Conflicts.OVERTAKEN,

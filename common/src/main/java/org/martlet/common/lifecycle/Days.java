@@ -44,6 +44,13 @@ public final class Days {
     return Timestamp.max(written.nextTick(), begin(today - 1));
   }
 
+  /// Whether a delete marker has a clock of [#removal]. Those of clients have a random offset; that
+  /// of an expiry has another whole second, or the offset 1.
+  public static boolean isOfRule(Timestamp marker) {
+    return marker.offset() == 0
+        && (marker.equals(begin(of(marker))) || marker.ticks() % Timestamp.TICKS_PER_SECOND != 0);
+  }
+
   /// The midnight at which a day begins.
   public static Timestamp begin(long day) {
     return Timestamp.ofTicks(day * SECONDS * Timestamp.TICKS_PER_SECOND);

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
@@ -54,6 +55,20 @@ public record Mirror(
     Timestamp age = Replica.of(version).map(Replica::arrived).orElse(arrived);
     return ruleFor(name, TagText.parse(version.register(Register.TAGS)))
         .filter(rule -> !rule.since().isAfter(age) || version.register(register()).startsWith(id));
+  }
+
+  /// Whether a delete marker with this clock is of a kind that travels. That of an expiry always
+  /// does, since the expiry has.
+  public boolean sendsMarker(String name, Timestamp clock) {
+    if (Days.isOfRule(clock)) {
+      return sends(name, MirrorRule.Option.MARKERS) && sends(name, MirrorRule.Option.REMOVALS);
+    }
+    return clock.offset() <= 1 || sends(name, MirrorRule.Option.MARKERS);
+  }
+
+  /// Whether the rule for a name without tags has the option.
+  public boolean sends(String name, MirrorRule.Option option) {
+    return ruleFor(name, Map.of()).filter(rule -> rule.has(option)).isPresent();
   }
 
   /// Whether any change of this name may travel.

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Md5;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 
@@ -62,6 +63,16 @@ public record SentNote(String state, Result result, String remoteId) {
           .append(version.register(kind));
     }
     return Md5.hex(text.toString().getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+  }
+
+  /// The clock for a note on this state. It is just above all that the state has, so the note on a
+  /// later state wins, whichever is written first.
+  public static Timestamp clockFor(Mirror mirror, ObjectHead version) {
+    Timestamp latest =
+        Stream.concat(Register.OF_CLIENTS.stream(), Stream.of(mirror.register()))
+            .map(version::registerClock)
+            .reduce(version.stored(), Timestamp::max);
+    return new Timestamp(latest.ticks(), latest.offset() + 1);
   }
 
   public boolean hasArrived() {

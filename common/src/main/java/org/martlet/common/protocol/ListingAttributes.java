@@ -46,6 +46,9 @@ public final class ListingAttributes {
   /// Set if the mirrors that send to a bucket may remove its versions, and weaken their locks.
   public static final String ACCEPTS_REMOVALS = CONTAINER + "Accepts-Removals";
 
+  /// Set once a mirror has brought a version with the id of another store.
+  public static final String MIRRORED_IDS = CONTAINER + "Mirrored-Ids";
+
   /// The value of `BucketKeyEnabled`, then the blocked encryption types, separated by spaces.
   public static final String ENCRYPTION = CONTAINER + "Encryption";
 

@@ -23,7 +23,8 @@ public record BucketImport(
     String bucket,
     Timestamp begun,
     Timestamp floor,
-    boolean lockable) {
+    boolean lockable)
+    implements CopyPermit {
   private static final int WORDS = 7;
 
   public enum State {
@@ -105,6 +106,13 @@ public record BucketImport(
         && !container.refusesAcls()
         && !container.rules().blocked().blockAcls()
         && !container.rules().blocked().ignoreAcls();
+  }
+
+  @Override
+  public void mustHold(ContainerInfo container) {
+    if (of(container).filter(now -> now.isOpen() && now.floor.equals(floor)).isEmpty()) {
+      throw new Failure(Failure.Kind.CONFLICT, "The bucket's import has ended.");
+    }
   }
 
   public boolean isOpen() {

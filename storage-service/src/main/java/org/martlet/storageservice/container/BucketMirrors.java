@@ -70,7 +70,7 @@ public final class BucketMirrors {
   }
 
   /// Its own working mirror to the source of an inflow, if replication goes both ways.
-  public Optional<Mirror> backTo(Inflow inflow) {
+  private Optional<Mirror> backTo(Inflow inflow) {
     return all().stream()
         .filter(
             mirror ->
@@ -97,6 +97,22 @@ public final class BucketMirrors {
             Failure.Kind.DENIED,
             "The bucket is replicated both ways. Send conditional writes and changes of locks to its home, %s. If that is lost, remove the replication here."
                 .formatted(younger.get().target()));
+      }
+    }
+  }
+
+  /// Mirrors end with their bucket, so the removals that have emptied it might never arrive.
+  ///
+  /// @throws Failure `CONFLICT`
+  void mustAllowDeletion() {
+    for (Mirror mirror : all()) {
+      if (!mirror.broken()
+          && mirror.target().kind() == MirrorTarget.Kind.MARTLET
+          && mirror.has(MirrorRule.Option.REMOVALS)) {
+        throw new Failure(
+            Failure.Kind.CONFLICT,
+            "The bucket replicates removals to %s. When they have arrived, delete its replication configuration, and then the bucket."
+                .formatted(mirror.target()));
       }
     }
   }

@@ -423,6 +423,7 @@ public final class Containers {
           Failure.Kind.CONFLICT,
           "The bucket is being imported. It can be deleted when the cluster's operator has finished or cancelled that.");
     }
+    info(path).mirrors().mustAllowDeletion();
     Runnable forget = () -> cache.forgetContainer(path.account(), String.valueOf(path.container()));
     Headers headers = Headers.of(BackendHeaders.TIMESTAMP, nextClock().internal());
     Response answer =

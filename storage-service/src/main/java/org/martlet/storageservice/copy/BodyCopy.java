@@ -54,7 +54,7 @@ final class BodyCopy {
   }
 
   Copied run() throws SourceFault, InterruptedException {
-    ObjectRef ref = listed.in(slot.of().bucket());
+    ObjectRef ref = listed.in(local.of().bucket());
     try {
       return Copied.one(PartsCopy.isNeededFor(listed.etag()) ? inParts(ref) : whole(ref), lost);
     } catch (DigestFailure wrong) {

@@ -7,7 +7,7 @@ import org.martlet.common.model.Timestamp;
 /// Turns the ids that imported versions had at their source into Martlet's. Both APIs do that
 /// first, so rights are judged by one spelling of each id.
 ///
-/// - Threads: any; blocks only for a bucket that has had an import.
+/// - Threads: any; blocks only for a bucket that may have such versions.
 @FunctionalInterface
 public interface ForeignIds {
   /// For a cluster without imports.

@@ -6,12 +6,14 @@ import com.google.common.hash.Hashing;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 
-/// The clocks of those imported versions whose date and id alone do not tell them. The first pin of
-/// a version stays for good.
+/// The clocks of those imported versions whose date and id alone do not tell them, and of all that
+/// mirrors bring. The first pin of a version stays for good.
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Imports".
 /// - Threads: any; blocks.
@@ -21,24 +23,46 @@ public record Pins(SmallObjects objects) {
 
   Optional<Timestamp> find(ObjectPath path, BucketImport of, String id)
       throws InterruptedException {
-    return objects
-        .readLasting(name(path, of, id))
-        .map(text -> Timestamp.parse(new String(text, UTF_8)));
+    return read(name(path, of, id));
   }
 
   /// @return this clock, or that of a quicker rival
   Timestamp add(ObjectPath path, BucketImport of, String id, Timestamp clock)
       throws InterruptedException {
+    return create(name(path, of, id), clock);
+  }
+
+  Optional<Timestamp> findMirrored(ObjectPath path, ContainerInfo bucket, String id)
+      throws InterruptedException {
+    return read(mirrored(path, bucket, id));
+  }
+
+  /// See [#add].
+  public Timestamp addMirrored(ObjectPath path, ContainerInfo bucket, String id, Timestamp clock)
+      throws InterruptedException {
+    return create(mirrored(path, bucket, id), clock);
+  }
+
+  private Optional<Timestamp> read(String name) throws InterruptedException {
+    return objects.readLasting(name).map(text -> Timestamp.parse(new String(text, UTF_8)));
+  }
+
+  private Timestamp create(String name, Timestamp clock) throws InterruptedException {
     return objects.replace(
-            name(path, of, id),
-            Optional.empty(),
-            clock.internal().getBytes(UTF_8),
-            Optional.empty())
+            name, Optional.empty(), clock.internal().getBytes(UTF_8), Optional.empty())
         ? clock
-        : find(path, of, id).orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
+        : read(name).orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
   }
 
   static String name(ObjectPath path, BucketImport of, String id) {
-    return of.floor() + "/" + Hashing.sha256().hashString(path + "\0" + id, UTF_8);
+    return of.floor() + "/" + hash(path, id);
+  }
+
+  private static String mirrored(ObjectPath path, ContainerInfo bucket, String id) {
+    return bucket.header(ListingAttributes.BUCKET_ID) + "/" + hash(path, id);
+  }
+
+  private static String hash(ObjectPath path, String id) {
+    return Hashing.sha256().hashString(path + "\0" + id, UTF_8).toString();
   }
 }

@@ -4,12 +4,14 @@ import java.time.Instant;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ForeignWrites;
@@ -23,13 +25,17 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
 
   @Override
   public String resolve(ObjectPath object, String id) {
-    Optional<BucketImport> record = BucketImport.of(containers.known(object));
-    if (record.isEmpty()
+    ContainerInfo bucket = containers.known(object);
+    if ((BucketImport.of(bucket).isEmpty() && !hasMirrored(bucket))
         || id.equals(ObjectVersions.UNVERSIONED)
         || !POSSIBLE.matcher(id).matches()) {
       return id;
     }
-    return Failure.ifInterrupted(() -> find(object, record.get(), id));
+    return Failure.ifInterrupted(() -> find(object, bucket, id));
+  }
+
+  private static boolean hasMirrored(ContainerInfo bucket) {
+    return bucket.header(ListingAttributes.MIRRORED_IDS) != null;
   }
 
   /// A merged listing finds the place of an id by itself.
@@ -47,7 +53,7 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
         .filter(version -> version.toString().equals(id));
   }
 
-  private String find(ObjectPath object, BucketImport record, String id)
+  private String find(ObjectPath object, ContainerInfo bucket, String id)
       throws InterruptedException {
     // The ids of Swift and of another Martlet look like those of this one.
     Optional<VersionId> own = own(id);
@@ -57,6 +63,18 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
         return id;
       }
     }
+    Optional<Timestamp> mirrored =
+        hasMirrored(bucket) ? pins.findMirrored(object, bucket, id) : Optional.empty();
+    if (mirrored.isPresent()) {
+      return mirrored.get().internal();
+    }
+    String otherwise = own.isPresent() ? id : UNKNOWN;
+    Optional<BucketImport> record = BucketImport.of(bucket);
+    return record.isPresent() ? imported(object, record.get(), id, otherwise) : otherwise;
+  }
+
+  private String imported(ObjectPath object, BucketImport record, String id, String otherwise)
+      throws InterruptedException {
     Optional<Timestamp> pin = pins.find(object, record, id);
     // A pin comes before its copy.
     if (pin.isPresent()
@@ -73,6 +91,6 @@ public record StoredForeignIds(Containers containers, ForeignWrites writes, Pins
     if (record.readsThrough()) {
       return StandIns.of(id).toString();
     }
-    return own.isPresent() ? id : UNKNOWN;
+    return otherwise;
   }
 }

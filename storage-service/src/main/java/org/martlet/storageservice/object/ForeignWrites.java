@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Delete;
+import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
 import org.martlet.common.protocol.DeviceCommand.PutMarker;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
@@ -17,9 +20,9 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.CopyPermit;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -31,7 +34,7 @@ import org.martlet.storageservice.policy.Action;
 /// nothing, and a record with a later clock stays.
 ///
 /// - Source: `docs/adr/0062-copies-keep-their-clocks.md`.
-/// - Errors: see [Objects]; `CONFLICT` if the bucket's import has ended.
+/// - Errors: see [Objects], and [CopyPermit].
 /// - Threads: any; blocks.
 public final class ForeignWrites {
   private final ObjectAccess access;
@@ -58,9 +61,8 @@ public final class ForeignWrites {
 
   /// The record that a copy writes.
   ///
-  /// @param of the import for which its clock was chosen
   /// @param isVersion whether the clock is its name; otherwise it is the version `null`
-  public record Slot(ObjectPath path, BucketImport of, Timestamp clock, boolean isVersion) {
+  public record Slot(ObjectPath path, CopyPermit permit, Timestamp clock, boolean isVersion) {
     public VersionId version() {
       return isVersion ? new VersionId(clock) : VersionId.NULL;
     }
@@ -70,7 +72,16 @@ public final class ForeignWrites {
   /// object. Encrypted attributes stay sealed. It checks no right.
   public ObjectHead look(Caller caller, ObjectPath path, Optional<VersionId> version)
       throws InterruptedException {
-    BackendAnswer answer = writer.read(forReading(caller, path), version);
+    return head(writer.read(forReading(caller, path), version));
+  }
+
+  /// The same, but never without a majority, whatever the storage policy allows.
+  public ObjectHead lookSettled(Caller caller, ObjectPath path, Optional<VersionId> version)
+      throws InterruptedException {
+    return head(writer.readSettled(forReading(caller, path), version));
+  }
+
+  private static ObjectHead head(BackendAnswer answer) {
     if (!answer.isSuccess() && answer.status() != 404) {
       throw Failure.ofStatus(answer.status());
     }
@@ -127,17 +138,80 @@ public final class ForeignWrites {
     ObjectTarget target = target(caller, slot, allowed(caller, slot));
     if (!kind.isLock()) {
       Timestamp last = Timestamp.max(seen.data(), seen.registerClock(kind));
-      Optional<VersionId> version = Optional.of(slot.version()).filter(id -> !id.isNull());
-      writer.copy(
-          target,
-          new SetRegisters(version, seen.data(), Map.of(kind, value), false),
-          ForeignClock.above(last, last));
+      writer.copy(target, setting(seen, kind, value), ForeignClock.above(last, last));
     } else if (slot.version().isLockable()) {
       // Only a bypass leads from governance to compliance.
       boolean bypass = Retention.parse(value).filter(Retention::isCompliance).isPresent();
       locks.set(target, slot.version(), Map.of(kind, value), bypass);
     } else {
       throw notLockable();
+    }
+  }
+
+  private static SetRegisters setting(ObjectHead body, Register kind, String value) {
+    return new SetRegisters(
+        Optional.of(body.version()).filter(id -> !id.isNull()),
+        body.data(),
+        Map.of(kind, value),
+        false);
+  }
+
+  /// Sets the tags or the ACL of a body as of the slot's clock.
+  public void setAsOf(Caller caller, Slot slot, ObjectHead body, Register kind, String value)
+      throws InterruptedException {
+    writer.copy(
+        target(caller, slot, allowed(caller, slot)), setting(body, kind, value), slot.clock());
+  }
+
+  /// Sets one of [Register#SENT]. That is no change for mirrors to send. It checks no right.
+  public void note(
+      Caller caller, ObjectPath path, ObjectHead body, Register kind, String value, Timestamp clock)
+      throws InterruptedException {
+    int policy = forReading(caller, path).policy();
+    writer.copy(
+        new ObjectTarget(path, policy, caller.transactionId(), true, Versioning.NEVER),
+        setting(body, kind, value),
+        clock);
+  }
+
+  /// Replaces the metadata of a version as of the slot's clock.
+  public void post(Caller caller, Slot slot, VersionId version, Headers metadata)
+      throws InterruptedException {
+    ObjectTarget target = target(caller, slot, allowed(caller, slot)).openingExpired();
+    if (version.isLockable()) {
+      ObjectLockConfiguration.refuseChange(metadata);
+    }
+    Found seen = read(caller, slot.path(), Reading.head().withVersion(version).withoutKeys());
+    seen.discard();
+    store.post(target, VersionExpiry.HIDES.stored(metadata, true), Optional.of(seen));
+  }
+
+  /// Changes the locks of a version, also to weaker ones, but for a retention in compliance mode.
+  ///
+  /// @param change gives the registers for a state that no other decision follows; none to do
+  // nothing
+  public void decide(Caller caller, Slot slot, Function<ObjectHead, Map<Register, String>> change)
+      throws InterruptedException {
+    locks.set(
+        target(caller, slot, allowed(caller, slot)),
+        slot.version(),
+        () -> change.apply(lookSettled(caller, slot.path(), Optional.of(slot.version()))),
+        true);
+  }
+
+  /// Removes a version for good, unless it is locked.
+  ///
+  /// @param leavesMarker whether a delete marker takes its place, as after an expiry
+  public void remove(Caller caller, Slot slot, VersionId version, boolean leavesMarker)
+      throws InterruptedException {
+    ObjectTarget target = target(caller, slot, allowed(caller, slot));
+    if (version.isLockable()) {
+      locks.remove(target, version, false);
+    } else {
+      writer.copy(
+          target,
+          leavesMarker ? new PutMarker(version, "") : new DeleteVersion(version),
+          slot.clock());
     }
   }
 
@@ -172,11 +246,7 @@ public final class ForeignWrites {
   private ContainerInfo allowed(Caller caller, Slot slot) {
     ContainerInfo container =
         access.allowed(caller, Effect.of(Action.REPLICATE_OBJECT, slot.path()));
-    if (BucketImport.of(container)
-        .filter(now -> now.isOpen() && now.floor().equals(slot.of().floor()))
-        .isEmpty()) {
-      throw new Failure(Failure.Kind.CONFLICT, "The bucket's import has ended.");
-    }
+    slot.permit().mustHold(container);
     if (slot.isVersion() && ContainerVersioning.of(container) == Versioning.NEVER) {
       throw new Failure(
           Failure.Kind.INVALID, "The source has versions. Enable versioning for the bucket here.");

@@ -55,6 +55,17 @@ public final class ObjectReader {
         : answer;
   }
 
+  /// See [org.martlet.clusterclient.backend.AgreedReads#settled].
+  BackendAnswer settled(ObjectTarget target, Reading how, Timestamp now)
+      throws InterruptedException {
+    BackendRequest request = target.request(false, how.selection(), now);
+    Placement placement = cluster.place(target.path(), target.policy());
+    return cluster
+        .agreedReads()
+        .settled(new ObjectQuery(placement, target.policy(), request, hedging))
+        .orElseGet(() -> BackendAnswer.withoutBody(503, null));
+  }
+
   /// See [org.martlet.clusterclient.backend.AgreedReads#level].
   void level(ObjectTarget target, Reading how, BackendAnswer read, Timestamp now)
       throws InterruptedException {

@@ -158,7 +158,11 @@ public final class ObjectWriter {
       return change(target, post, Optional.empty());
     }
     ObjectHead body = seen.isPresent() ? seen.get() : existing(target, Optional.empty());
-    amend(target, post, post.version(), body);
+    if (target.copyAt().isPresent()) {
+      copy(target, post, target.copyAt().get());
+    } else {
+      amend(target, post, post.version(), body);
+    }
     return body.attributes();
   }
 
@@ -224,6 +228,15 @@ public final class ObjectWriter {
     return found;
   }
 
+  /// The same if a majority has it for good; otherwise 503.
+  BackendAnswer readSettled(ObjectTarget target, Optional<VersionId> version)
+      throws InterruptedException {
+    BackendAnswer found =
+        reader.settled(target, Reading.head().withVersion(version), timestamps.next());
+    found.discard();
+    return found;
+  }
+
   /// Deletes the current version.
   Deleted delete(ObjectTarget target, Optional<WriteCondition> condition)
       throws InterruptedException {
@@ -268,12 +281,13 @@ public final class ObjectWriter {
     change(target, new MakeCurrent(version), event);
   }
 
-  /// Sends a delete marker, a choice or a register with a given clock.
+  /// Sends a command without a body with a given clock.
   void copy(ObjectTarget target, DeviceCommand command, Timestamp clock)
       throws InterruptedException {
     Write write = plain.copy(clock, target, command, Optional.empty());
     BackendAnswer answer = write.send(Body::empty);
-    boolean hidesNothing = answer.status() == 404 && answer.head().isMarker();
+    boolean hidesNothing =
+        answer.status() == 404 && (answer.head().isMarker() || command instanceof DeleteVersion);
     if (!hidesNothing) {
       succeeded(write, answer);
     }

@@ -111,6 +111,7 @@ public final class PlainObjects implements Objects {
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, path, object.attributes());
     if (object.creationOnly() || object.condition().isPresent()) {
+      container.mirrors().mustBeHomeOf(path);
       access.sourceOf(container).bringCurrent(caller, path);
     } else {
       access.sourceOf(container).admitChange();
@@ -183,6 +184,7 @@ public final class PlainObjects implements Objects {
     if (condition.isEmpty()) {
       return access.sourceOf(container).delete(caller, path, here);
     }
+    container.mirrors().mustBeHomeOf(path);
     access.sourceOf(container).bringCurrent(caller, path);
     return here.get();
   }

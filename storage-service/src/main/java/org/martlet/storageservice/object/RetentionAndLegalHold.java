@@ -80,6 +80,7 @@ public final class RetentionAndLegalHold {
       throws InterruptedException {
     ObjectPath path = effect.path();
     ObjectTarget target = plain.allowed(caller, effect, Tags.NONE);
+    plain.containerOf(path).mirrors().mustBeHomeOf(path);
     Headers found = registers.findWritable(caller, effect, version).attributes();
     VersionId name = ObjectHead.of(found).version();
     if (!name.isLockable()) {

@@ -46,8 +46,13 @@ public final class VersionLocks {
   /// @param bypass whether a retention in governance mode may be shortened
   void set(ObjectTarget target, VersionId version, Map<Register, String> registers, boolean bypass)
       throws InterruptedException {
+    set(target, version, () -> registers, bypass);
+  }
+
+  void set(ObjectTarget target, VersionId version, ObjectLockProtocol.Change change, boolean bypass)
+      throws InterruptedException {
     try {
-      protocol.set(target, version, registers, bypass, target.removalEvent());
+      protocol.set(target, version, change, bypass, target.removalEvent());
     } catch (Refusal refusal) {
       throw Failure.of(refusal);
     }

@@ -42,6 +42,7 @@ import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.CachedInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.CurrentListings;
+import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Finalization;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
@@ -63,6 +64,9 @@ import org.martlet.storageservice.mirror.Mirroring;
 import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.mirror.Peer;
 import org.martlet.storageservice.mirror.RemotePeers;
+import org.martlet.storageservice.mirror.martlet.MartletDestination;
+import org.martlet.storageservice.mirror.martlet.Receiver;
+import org.martlet.storageservice.mirror.martlet.ReplicaStore;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
@@ -265,7 +269,15 @@ public record StorageService(
   /// Sends versions to the destinations of mirrors.
   public Mirroring mirroring() {
     Map<MirrorTarget.Kind, Destination> destinations = new EnumMap<>(MirrorTarget.Kind.class);
+    destinations.put(MirrorTarget.Kind.MARTLET, new MartletDestination(receiver(), peers()));
     return new Mirroring(containers, destinations);
+  }
+
+  /// Takes what the mirrors of Martlets send.
+  public Receiver receiver() {
+    return new Receiver(
+        new ReplicaStore(containers, layers, uploads, copies().pins(), foreignIds(), own.clock()),
+        inflows());
   }
 
   /// Copies objects from other stores.

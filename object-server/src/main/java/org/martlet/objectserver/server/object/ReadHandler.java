@@ -181,8 +181,11 @@ public final class ReadHandler {
             || (Expiry.hides(state, now)
                 && !call.headers().contains(BackendHeaders.OBJECT_VERSION));
     if (!state.isLive() || (!call.opensExpired() && ended)) {
-      throw Answers.notFound(
-          Answers.clocks(record.key(), clocks).add(BackendHeaders.STATE, digest));
+      Headers told = Answers.clocks(record.key(), clocks).add(BackendHeaders.STATE, digest);
+      if (state.data().isMarker()) {
+        madeCurrent(call).ifPresent(at -> told.set(BackendHeaders.MADE_CURRENT, at.internal()));
+      }
+      throw Answers.notFound(told);
     }
     if (!call.headers().contains(BackendHeaders.KNOWS_ENCRYPTION)
         && (isEncrypted(state) || state.metadata().headers().get(Attributes.CRYPTO_META) != null)) {

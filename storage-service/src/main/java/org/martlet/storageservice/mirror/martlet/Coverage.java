@@ -1,0 +1,128 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import java.util.Optional;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
+import org.martlet.common.mirror.Replica;
+import org.martlet.common.mirror.SentNote;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.TagText;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.mirror.Stamped;
+import org.martlet.storageservice.mirror.Subject;
+
+/// What a mirror's rules and notes say about one record. It is pure.
+///
+/// @param life when the last bucket of this name was deleted
+record Coverage(Subject subject, ObjectHead head, Timestamp life) {
+  /// Empty if the record does not travel.
+  Optional<Offer.Terms> terms() {
+    if (head.isLive()) {
+      return ofBody();
+    }
+    Timestamp clock = head.data();
+    VersionId version = subject.version().orElseThrow();
+    // An expiry that removes a version leaves a later delete marker with its id.
+    if (head.isMarker() && (version.isNull() || clock.ticks() == version.moment().ticks())) {
+      return subject
+          .ruleAt(clock)
+          .filter(rule -> mirror().sendsMarker(subject.name(), clock))
+          .map(rule -> terms(rule, !isWalked(rule)));
+    }
+    // The removal of a replica that can be locked has a foreign clock, though no import made it.
+    return subject
+        .ruleAt(ForeignClock.is(clock) ? Timestamp.ofTicks(clock.ticks()) : clock)
+        .filter(
+            rule -> head.isKnown() && clock.isAfter(life) && rule.has(MirrorRule.Option.REMOVALS))
+        .map(rule -> terms(rule, !isWalked(rule)));
+  }
+
+  /// Whether a walk has sent this delete marker, which has no register for a note.
+  private boolean isWalked(MirrorRule rule) {
+    return !subject.isQueued()
+        && mirror().completeUntil().isAfter(Timestamp.max(head.data(), rule.added()));
+  }
+
+  private Optional<Offer.Terms> ofBody() {
+    if (!isGoingBack()) {
+      return subject.ruleFor(head).map(rule -> terms(rule, !hasArrived()));
+    }
+    return mirror()
+        .ruleFor(subject.name(), TagText.parse(head.register(Register.TAGS)))
+        .filter(rule -> rule.has(MirrorRule.Option.REPLICA_CHANGES))
+        .map(rule -> terms(rule, false));
+  }
+
+  private static Offer.Terms terms(MirrorRule rule, boolean creates) {
+    return new Offer.Terms(
+        creates, rule.has(MirrorRule.Option.REMOVALS), rule.storageClass(), rule.kmsKey());
+  }
+
+  private boolean isFromThere() {
+    return Replica.of(head)
+        .filter(replica -> replica.from().equals(mirror().targetId()))
+        .isPresent();
+  }
+
+  /// Whether only its changes travel. After a resync, a replica is offered whole to its source,
+  /// once.
+  private boolean isGoingBack() {
+    return isFromThere()
+        && (mirror().round() == 0 || hasArrived() || subject.ruleFor(head).isEmpty());
+  }
+
+  /// Whether the destination is known to have had this state.
+  boolean isSettled() {
+    if (!head.isLive()) {
+      return false;
+    }
+    boolean isAsItCame =
+        isGoingBack()
+            && head.metadata().ticks() == head.data().ticks()
+            && Register.OF_CLIENTS.stream().allMatch(this::isAsItCame);
+    return isAsItCame || note().equals(Optional.of(note(SentNote.Result.SENT)));
+  }
+
+  private boolean isAsItCame(Register kind) {
+    Stamped set = Stamped.of(head, kind);
+    return kind.isLock()
+        ? !head.has(kind) || Stamped.followed(head, kind).equals(Optional.of(set))
+        : set.clock().equals(head.data());
+  }
+
+  /// Whether the destination probably lacks the body.
+  boolean isUntried() {
+    return !isFromThere() && head.register(mirror().register()).isEmpty();
+  }
+
+  /// Empty if there is nothing new to note.
+  Optional<SentNote> noteAfter(Receipt receipt) {
+    SentNote.Result result =
+        switch (receipt.kind()) {
+          case REFUSED -> hasArrived() ? SentNote.Result.PARTLY : SentNote.Result.FAILED;
+          case PARTLY -> SentNote.Result.PARTLY;
+          default -> SentNote.Result.SENT;
+        };
+    return Optional.of(note(result))
+        .filter(next -> head.isLive() && !note().equals(Optional.of(next)));
+  }
+
+  private boolean hasArrived() {
+    return note().filter(SentNote::hasArrived).isPresent();
+  }
+
+  private Optional<SentNote> note() {
+    return SentNote.of(mirror(), head);
+  }
+
+  private SentNote note(SentNote.Result result) {
+    return new SentNote(SentNote.stateOf(head), result, "");
+  }
+
+  private Mirror mirror() {
+    return subject.mirror();
+  }
+}

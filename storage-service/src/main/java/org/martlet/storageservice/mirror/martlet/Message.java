@@ -1,0 +1,57 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.List;
+import org.martlet.common.model.Timestamp;
+
+/// What a source says to a destination, in JSON. The answer is a [Receipt].
+///
+/// @param account like `bucket`, the source's own name. Links and manifests may have it
+record Message(String mirror, String account, String bucket, Ask ask) {
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "to")
+  @JsonSubTypes({
+    @JsonSubTypes.Type(value = Open.class, name = "open"),
+    @JsonSubTypes.Type(value = Hold.class, name = "hold"),
+    @JsonSubTypes.Type(value = Release.class, name = "release"),
+    @JsonSubTypes.Type(value = Apply.class, name = "apply"),
+    @JsonSubTypes.Type(value = Compare.class, name = "compare"),
+    @JsonSubTypes.Type(value = Begin.class, name = "begin"),
+    @JsonSubTypes.Type(value = PutPart.class, name = "put_part"),
+    @JsonSubTypes.Type(value = Complete.class, name = "complete"),
+    @JsonSubTypes.Type(value = Abort.class, name = "abort")
+  })
+  sealed interface Ask {}
+
+  /// The receipt has the id of the destination's bucket.
+  ///
+  /// @param expected that id, if the mirror has begun before; otherwise empty
+  /// @param locks whether the source has Object Lock
+  record Open(String bucketId, Timestamp begun, String expected, boolean locks) implements Ask {}
+
+  record Hold(Timestamp since) implements Ask {}
+
+  record Release() implements Ask {}
+
+  record Apply(Offer offer, boolean withBody) implements Ask {}
+
+  /// @param current whether the version must also be the current one
+  record Compare(Offer offer, boolean current) implements Ask {}
+
+  /// The receipt has the id of a multipart upload.
+  record Begin(Offer offer) implements Ask {}
+
+  /// @param moment of the version that it makes
+  record Upload(String name, Timestamp moment, String id) {}
+
+  /// @param checksum may be empty
+  record PutPart(Upload upload, int number, String md5, String checksum) implements Ask {}
+
+  record Complete(Offer offer, String upload, List<String> md5s) implements Ask {
+    Complete {
+      md5s = List.copyOf(md5s);
+    }
+  }
+
+  record Abort(Upload upload) implements Ask {}
+}

@@ -1,0 +1,34 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import java.util.Map;
+import java.util.function.Function;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.mirror.Stamped;
+import org.martlet.storageservice.mirror.VersionContent;
+import org.martlet.storageservice.mirror.VersionState;
+
+/// Changes the records of one name at a destination, with the clocks of a source.
+///
+/// - Errors: a `Failure`; `DENIED` if a lock forbids it.
+/// - Threads: one; blocks.
+interface NameWrites {
+  void mark(VersionState marker) throws InterruptedException;
+
+  /// @param leavesMarker whether a delete marker takes the version's place
+  void remove(VersionId version, Timestamp clock, boolean leavesMarker) throws InterruptedException;
+
+  void choose(VersionId version, Timestamp clock) throws InterruptedException;
+
+  /// Replaces the metadata.
+  void post(VersionId version, VersionContent content) throws InterruptedException;
+
+  /// Sets the tags or the ACL.
+  void set(ObjectHead body, Register kind, Stamped value) throws InterruptedException;
+
+  /// Changes locks, with no other decision between the state and the change.
+  void decide(VersionId version, Function<ObjectHead, Map<Register, String>> change)
+      throws InterruptedException;
+}

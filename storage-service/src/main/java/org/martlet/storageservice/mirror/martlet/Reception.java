@@ -1,0 +1,235 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.mirror.NameRecords;
+import org.martlet.storageservice.mirror.Stamped;
+import org.martlet.storageservice.mirror.VersionContent;
+import org.martlet.storageservice.mirror.VersionState;
+
+/// Carries out the [Plan] for one admitted offer, and sees to it that the name shows nothing that
+/// the source has deleted. It reads a few records, however many versions the name has.
+final class Reception {
+  /// Tombstones are kept for a day longer than a mirror needs them.
+  private static final Duration SLOWEST = Duration.ofDays(1).minus(Admission.SKEW);
+
+  /// How often a removed delete marker is replaced.
+  private static final int SUBSTITUTES = 16;
+
+  private final Appraisal appraisal;
+  private final NameRecords records;
+  private final NameWrites writes;
+  private final Offer offer;
+  private final boolean consents;
+  private final InstantSource clock;
+
+  Reception(Appraisal appraisal, NameWrites writes) {
+    this.appraisal = appraisal;
+    this.records = appraisal.records();
+    this.writes = writes;
+    this.offer = appraisal.offer();
+    this.consents = appraisal.consents();
+    this.clock = appraisal.clock();
+  }
+
+  /// Stores the body of the offer.
+  @FunctionalInterface
+  interface Payload {
+    /// @param guard to run after the last byte; it throws if the body must not be committed
+    void store(Runnable guard) throws InterruptedException;
+  }
+
+  Receipt apply(Optional<Payload> body) throws InterruptedException {
+    mustBeFresh();
+    ObjectHead head = look(version());
+    Plan plan = appraisal.plan(head);
+    if (plan.steps().contains(Plan.Step.CREATE) && offer.state().content().isPresent()) {
+      return body.isPresent() ? create(head, body.get()) : new Receipt(Receipt.Kind.NEEDS_BODY, "");
+    }
+    if (offer.state().kind() == VersionState.Kind.REMOVED && consents) {
+      Optional<Receipt> waiting = uncover(head, plan);
+      if (waiting.isPresent()) {
+        return waiting.get();
+      }
+    }
+    run(plan, head);
+    boolean isThere = head.isLive() || head.isMarker() || plan.steps().contains(Plan.Step.CREATE);
+    boolean isChosen = isThere && plan.receipt().kind() != Receipt.Kind.REFUSED && choose(head);
+    return isChosen && plan.receipt().kind() == Receipt.Kind.SAME
+        ? Receipt.CHANGED
+        : plan.receipt();
+  }
+
+  private Receipt create(ObjectHead before, Payload body) throws InterruptedException {
+    keepHidden();
+    Instant looked = clock.instant();
+    body.store(
+        () -> {
+          mustBeFresh();
+          // Of two bodies with one clock, devices would keep the one with the greater ETag.
+          boolean isSlow = clock.instant().isAfter(looked.plusSeconds(1));
+          if (isSlow
+              && !Failure.ifInterrupted(() -> look(version())).data().equals(before.data())) {
+            throw new Failure(Failure.Kind.RIVAL, "Another copy of the version was quicker.");
+          }
+        });
+    keepHidden();
+    // A PUT gives all its values the clock of the body.
+    VersionContent content = offer.content();
+    if (Stream.of(
+            content.modified(),
+            content.register(Register.TAGS).clock(),
+            content.register(Register.ACL).clock())
+        .anyMatch(set -> set.isAfter(offer.state().clock()))) {
+      ObjectHead stored = look(version());
+      if (stored.isLive()) {
+        run(appraisal.plan(stored), stored);
+      }
+    }
+    choose(before);
+    return Receipt.CHANGED;
+  }
+
+  private void run(Plan plan, ObjectHead head) throws InterruptedException {
+    for (Plan.Step step : plan.steps()) {
+      switch (step) {
+        case CREATE -> writes.mark(offer.state());
+        case REMOVE -> remove(version(), head);
+        case METADATA -> post(head);
+        case TAGS -> writes.set(head, Register.TAGS, offer.content().register(Register.TAGS));
+        case ACL -> writes.set(head, Register.ACL, offer.content().register(Register.ACL));
+        case LOCKS -> lock();
+      }
+    }
+  }
+
+  /// When the source has carried out an expiry, its delete marker must be here before the expiry
+  /// ends.
+  private void post(ObjectHead head) throws InterruptedException {
+    if (head.hideAt() > 0) {
+      keepHidden();
+    }
+    writes.post(version(), offer.content());
+  }
+
+  private void lock() throws InterruptedException {
+    if (version().isLockable()) {
+      writes.decide(
+          version(),
+          now ->
+              new LockChanges(offer.content(), kind -> Stamped.of(now, kind), clock.instant())
+                  .due(consents && offer.terms().weakens()));
+    }
+  }
+
+  private void remove(VersionId version, ObjectHead head) throws InterruptedException {
+    Timestamp at = offer.state().clock();
+    if (!LockChanges.lifted(head, at, clock.instant()).isEmpty()) {
+      writes.decide(version, now -> LockChanges.lifted(now, at, clock.instant()));
+    }
+    writes.remove(
+        version,
+        at.isAfter(head.data()) ? at : head.data().nextTick(),
+        offer.state().kind() == VersionState.Kind.MARKER);
+  }
+
+  @CanIgnoreReturnValue
+  private boolean choose(ObjectHead head) throws InterruptedException {
+    boolean isDue = offer.state().exists() && offer.chosenAt().isAfter(head.madeCurrent());
+    if (isDue) {
+      writes.choose(version(), offer.chosenAt());
+    }
+    return isDue;
+  }
+
+  /// Puts the source's delete marker in front of a version that would be current here. If lifecycle
+  /// rules have removed that marker while it hid nothing, a substitute goes just above it.
+  private void keepHidden() throws InterruptedException {
+    if (offer.hiddenBy().isEmpty()) {
+      return;
+    }
+    ObjectHead current = records.look(Optional.empty());
+    if ((current.isLive() || current.isMarker())
+        && current.data().ticks() > offer.state().clock().ticks()) {
+      return;
+    }
+    VersionState marker = offer.hiddenBy().get();
+    for (int i = 0; i <= SUBSTITUTES; i++) {
+      ObjectHead there = look(marker.version());
+      if (!there.isKnown()) {
+        writes.mark(marker);
+      }
+      if (!there.isKnown() || (there.isMarker() && there.data().isAfter(offer.state().clock()))) {
+        return;
+      }
+      marker = substitute(marker.clock());
+    }
+    throw new Failure(
+        Failure.Kind.INVALID,
+        "The delete marker in front of this version was removed too often at the destination.");
+  }
+
+  private static VersionState substitute(Timestamp marker) {
+    return VersionState.marker(new Timestamp(marker.ticks(), marker.offset() + (1 << Short.SIZE)));
+  }
+
+  /// Prepares the removal of a delete marker, or removes its substitute.
+  ///
+  /// @return the receipt, if the source must first look at the version that it hides
+  private Optional<Receipt> uncover(ObjectHead head, Plan plan) throws InterruptedException {
+    if (head.isMarker() || head.isLive()) {
+      return head.isMarker() && !plan.steps().isEmpty() ? hidden(version()) : Optional.empty();
+    }
+    // The same tombstone is this side's own removal, which has come back.
+    if (version().isNull() || version().isLockable() || head.data().equals(offer.state().clock())) {
+      return Optional.empty();
+    }
+    VersionId next = version();
+    for (int i = 0; i < SUBSTITUTES; i++) {
+      next = substitute(next.moment()).version();
+      ObjectHead there = look(next);
+      if (there.isMarker()) {
+        Optional<Receipt> waiting = hidden(next);
+        if (waiting.isEmpty()) {
+          remove(next, there);
+        }
+        return waiting;
+      }
+      if (!there.isKnown()) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Receipt> hidden(VersionId marker) throws InterruptedException {
+    return records
+        .bodyBelow(marker)
+        .filter(below -> !offer.uncovers().equals(Optional.of(below.moment())))
+        .map(below -> new Receipt(Receipt.Kind.HIDES, below.toString()));
+  }
+
+  private void mustBeFresh() {
+    if (offer.lookedAt().toInstant().plus(SLOWEST).isBefore(clock.instant())) {
+      throw new Failure(
+          Failure.Kind.RIVAL, "The copy has taken a day, or the clock of the source is behind.");
+    }
+  }
+
+  private VersionId version() {
+    return offer.state().version();
+  }
+
+  private ObjectHead look(VersionId version) throws InterruptedException {
+    return records.look(Optional.of(version));
+  }
+}

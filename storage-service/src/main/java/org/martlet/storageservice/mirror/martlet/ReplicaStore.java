@@ -1,0 +1,17 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import java.time.InstantSource;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.copy.ForeignIds;
+import org.martlet.storageservice.copy.Pins;
+
+/// What a [Receiver] needs of its cluster.
+public record ReplicaStore(
+    Containers containers,
+    ObjectLayers layers,
+    Uploads uploads,
+    Pins pins,
+    ForeignIds ids,
+    InstantSource clock) {}
