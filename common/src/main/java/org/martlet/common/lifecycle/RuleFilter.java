@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.martlet.common.json.OrEmpty;
 
 /// The conditions for the objects of a rule. All of them must hold.
 ///
@@ -17,8 +18,8 @@ public record RuleFilter(
     Form form,
     Optional<String> prefix,
     Map<String, String> tags,
-    OptionalLong greaterThan,
-    OptionalLong lessThan) {
+    @OrEmpty OptionalLong greaterThan,
+    @OrEmpty OptionalLong lessThan) {
   /// Amazon's three ways to write a filter.
   public enum Form {
     /// A prefix in the rule itself, as in old documents.
