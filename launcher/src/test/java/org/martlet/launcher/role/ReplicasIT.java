@@ -203,7 +203,7 @@ class ReplicasIT extends MirrorCase {
     assertThat(
             List.of(
                 put("o?multipart-manifest=put", "[{\"path\": \"/private/o\"}]"),
-                put("o", "", "X-Object-Manifest", "private/"),
+                put("o", "", "X-Object-Manifest", "private/o"),
                 put("o", "", "X-Symlink-Target", "private/o")))
         .allSatisfy(id -> assertThat(copy("o", id).reason()).contains("may not replicate"));
     key = CopyCase::caller;

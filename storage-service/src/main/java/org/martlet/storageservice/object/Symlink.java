@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
@@ -27,7 +28,7 @@ public record Symlink(
     String container,
     String object,
     Optional<String> etag,
-    OptionalLong bytes) {
+    @OrEmpty OptionalLong bytes) {
 
   private static final String LISTED_AS = "symlink_target";
   private static final String OF_NOTHING = Md5.hex(new byte[0]);

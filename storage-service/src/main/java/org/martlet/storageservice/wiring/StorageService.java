@@ -42,7 +42,6 @@ import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.CachedInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.CurrentListings;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Finalization;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
