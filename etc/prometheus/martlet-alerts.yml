@@ -459,6 +459,17 @@ groups:
           description: "{{ $value | humanize }} entries of the kind {{ $labels.kind }} have not reached the {{ $labels.sink }}."
           runbook_url: docs/run/alerts.md#martletauditentrieslost
 
+      - alert: MartletMirrorBacklog
+        expr: |
+          max by (job, remote) (martlet_mirror_oldest_age_seconds) > 900
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Changes wait for the remote {{ $labels.remote }}"
+          description: "The oldest has waited for {{ $value | humanizeDuration }}. They would be lost with this site."
+          runbook_url: docs/run/alerts.md#martletmirrorbacklog
+
       - alert: MartletBucketNearQuota
         expr: |
           max by (job, account, bucket) (martlet_bucket_used_bytes / (martlet_bucket_quota_bytes > 0)) > 0.9

@@ -991,6 +991,26 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 20m
         exp_samples: []
+  - name: MartletMirrorBacklog fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_mirror_oldest_age_seconds{job="martlet-node",instance="n1",remote="far"}'
+        values: '0+60x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - labels: '{alertname="MartletMirrorBacklog"}'
+            value: 1
+  - name: MartletMirrorBacklog is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_mirror_oldest_age_seconds{job="martlet-node",instance="n1",remote="far"}'
+        values: '60x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
   - name: MartletBucketsLeftOut fires
     interval: 1m
     input_series:

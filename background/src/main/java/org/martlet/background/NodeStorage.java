@@ -59,6 +59,10 @@ public final class NodeStorage implements AutoCloseable {
         .transition(object, version.version(), version.data(), Optional.of(storageClass), budget);
   }
 
+  public StorageService service() {
+    return open().service;
+  }
+
   public Holds holds() {
     return open().service.holds();
   }

@@ -29,6 +29,9 @@ public interface Service {
     return Optional.empty();
   }
 
+  /// Ends the work that goes on between passes. No pass follows.
+  default void stop() {}
+
   /// The work so far; any thread.
   ServiceStatus status();
 }

@@ -65,6 +65,7 @@ public final class ServiceLoops implements AutoCloseable {
   public void close() {
     loops.forEach(Loop::stop);
     loops.forEach(Loop::join);
+    services.forEach(Service::stop);
   }
 
   private static final class Loop {

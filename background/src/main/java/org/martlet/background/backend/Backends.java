@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
@@ -27,6 +28,7 @@ import org.martlet.common.http.RangeRequest;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.peer.BatchingClient;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
@@ -53,17 +55,20 @@ public final class Backends {
   private final StorageCluster cluster;
   private final Budget budget;
   private final Optional<BatchingClient> batches;
+  private final Function<ObjectPath, List<QueueId>> mirrors;
 
   /// @param budget pays for the requests of the cluster; the transport pays for its own
   public Backends(Transport transport, StorageCluster cluster, Budget budget) {
-    this(transport, cluster, budget, Optional.empty());
+    this(transport, cluster, budget, Optional.empty(), object -> List.of());
   }
 
   private Backends(
       Transport transport,
       StorageCluster cluster,
       Budget budget,
-      Optional<BatchingClient> batches) {
+      Optional<BatchingClient> batches,
+      Function<ObjectPath, List<QueueId>> mirrors) {
+    this.mirrors = mirrors;
     this.batches = batches;
     this.transport = transport;
     this.cluster = cluster;
@@ -94,7 +99,17 @@ public final class Backends {
     BackendConfig config =
         BackendConfig.defaults().with(wire.timeouts()).withGrace(wire.timeouts().response());
     Backends through = over(view, client.environment(), config, clock);
-    return new Backends(through.transport, through.cluster, through.budget, Optional.of(client));
+    return new Backends(
+        through.transport, through.cluster, through.budget, Optional.of(client), through.mirrors);
+  }
+
+  /// The same servers, where every change of an object leaves entries in these queues.
+  public Backends mirrored(Function<ObjectPath, List<QueueId>> queues) {
+    return new Backends(transport, cluster, budget, batches, queues);
+  }
+
+  DeviceChange queued(Place object, DeviceChange change) {
+    return change.withMirrors(mirrors.apply(object.path()));
   }
 
   /// Workers for so many objects at once, or for fewer while a server takes no batches.
@@ -217,7 +232,9 @@ public final class Backends {
   /// The same with a body.
   public Reply change(RingDevice device, Place object, DeviceChange change, Body body)
       throws ReplicaFault {
-    Headers headers = CommandCodec.encode(change).set(BackendHeaders.POLICY_INDEX, object.policy());
+    Headers headers =
+        CommandCodec.encode(queued(object, change))
+            .set(BackendHeaders.POLICY_INDEX, object.policy());
     CommandCodec.hideFormat3(headers);
     return whole(
         device, open(device, object, CommandCodec.method(change.command()), "", headers, body));

@@ -56,7 +56,8 @@ public final class Deletion {
       return send(object, false, call);
     }
     return command.version().isLockable()
-        ? new LockableRemoval(object, deletion, ids.next()).send(backends, command)
+        ? new LockableRemoval(object, backends.queued(object, deletion), ids.next())
+            .send(backends, command)
         : send(object, command.ifOlder(), call);
   }
 

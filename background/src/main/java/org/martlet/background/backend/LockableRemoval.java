@@ -71,7 +71,8 @@ record LockableRemoval(Place place, DeviceChange deletion, String transactionId)
   @Override
   public BackendRequest request(DeviceChange step) {
     DeviceChange change = deletion.updatesListing() ? step : step.withoutListingUpdate();
-    BackendRequest request = BackendRequest.of(change, path(), policy(), transactionId);
+    BackendRequest request =
+        BackendRequest.of(change.withMirrors(deletion.mirrors()), path(), policy(), transactionId);
     request.headers().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
     return request;
   }

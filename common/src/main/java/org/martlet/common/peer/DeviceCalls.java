@@ -12,6 +12,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.Timeouts;
 import org.martlet.common.json.StrictJson;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackgroundIds;
@@ -52,10 +53,15 @@ public final class DeviceCalls {
 
   /// The same device, for requests that neither the budget nor a pause may delay.
   public DeviceCalls unpaced() {
+    return unpaced(wire.timeouts());
+  }
+
+  public DeviceCalls unpaced(Timeouts timeouts) {
     return new DeviceCalls(
-        new CallEnvironment(wire.client(), wire.signature(), wire.timeouts(), Budget.unlimited()),
+        new CallEnvironment(wire.client(), wire.signature(), timeouts, Budget.unlimited()),
         endpoint,
-        device);
+        device,
+        changes);
   }
 
   /// The same device, for requests of another priority.

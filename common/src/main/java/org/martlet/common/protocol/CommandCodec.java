@@ -47,7 +47,9 @@ public final class CommandCodec {
 
   private static final String LONG_AGO = Timestamp.ofTicks(1).internal();
   private static final int MAX_EVENT = 16 * 1024;
-  private static final int MAX_MIRRORS = 16;
+
+  /// The most queues that one change names.
+  public static final int MAX_MIRRORS = 16;
 
   /// More than the number of an object's replicas by all rings that a cluster remembers.
   private static final int MAX_STATES = 100;

@@ -37,6 +37,7 @@ import org.martlet.background.lifecycle.AgedSource;
 import org.martlet.background.lifecycle.HttpAgedSource;
 import org.martlet.background.lifecycle.LifecycleExpirer;
 import org.martlet.background.lifecycle.LifecycleTransitions;
+import org.martlet.background.mirror.MirrorServices;
 import org.martlet.background.segments.HttpClearedContainers;
 import org.martlet.background.segments.PartNote;
 import org.martlet.background.segments.PartRemover;
@@ -323,8 +324,14 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         SharedRuntime runtime,
         NodeStorage storage,
         SealedEtags etags) {
-      Backends backends = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
-      Backends batching = Backends.batching(cluster.view(runtime.clock()), wire, runtime.clock());
+      Backends plain = Backends.over(cluster.view(runtime.clock()), wire, runtime.clock());
+      var mirrors =
+          new MirrorServices(
+              plain, storage::service, runtime.metrics().registry(), runtime.clock());
+      Backends backends = plain.mirrored(mirrors::queuesOf);
+      Backends batching =
+          Backends.batching(cluster.view(runtime.clock()), wire, runtime.clock())
+              .mirrored(mirrors::queuesOf);
       EventNotes notes =
           cluster.eventReceivers().isEmpty()
               ? EventNotes.NONE
@@ -338,17 +345,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         made.add(new Expirer(config.expirer(), batching, notes, devices, runtime.clock()));
         Iterable<LocalDevice<DeviceQueue<PartNote>>> ended = devices(objects, PartNote::queue);
         made.add(PartRemover.over(config.segments(), backends, holds, ended, runtime.clock()));
-        made.addAll(
-            EventServices.of(
-                cluster.eventReceivers(),
-                new EventServices.Environment(
-                    backends,
-                    devices(objects, HttpEventSource::new),
-                    peer -> new HttpEventSource(peer(peer).at(Priority.SERVICE)),
-                    etags,
-                    cluster.tls().trust().map(Trust::withPublicAuthorities),
-                    runtime.clock(),
-                    runtime.metrics().registry())));
+        made.addAll(events(objects, backends, etags, runtime));
       }
       LocalServer accounts = services.accounts();
       if (accounts != null) {
@@ -381,7 +378,30 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             new Inventories(
                 config.inventory(), backends, storage::report, inventories, runtime.clock()));
       }
+      made.addAll(ofMirrors(mirrors, objects));
       return made;
+    }
+
+    private List<Service> events(
+        LocalServer objects, Backends backends, SealedEtags etags, SharedRuntime runtime) {
+      return EventServices.of(
+          cluster.eventReceivers(),
+          new EventServices.Environment(
+              backends,
+              devices(objects, HttpEventSource::new),
+              peer -> new HttpEventSource(peer(peer).at(Priority.SERVICE)),
+              etags,
+              cluster.tls().trust().map(Trust::withPublicAuthorities),
+              runtime.clock(),
+              runtime.metrics().registry()));
+    }
+
+    private List<Service> ofMirrors(MirrorServices mirrors, @Nullable LocalServer objects) {
+      if (objects == null) {
+        return List.of(mirrors.gapWatch(List.of()));
+      }
+      var queues = devices(objects, MirrorServices::queuesOn);
+      return List.of(mirrors.sender(queues, this::peer), mirrors.gapWatch(queues));
     }
 
     private <S> Iterable<LocalDevice<S>> devices(

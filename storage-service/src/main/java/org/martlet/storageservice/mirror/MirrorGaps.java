@@ -34,6 +34,10 @@ public record MirrorGaps(SmallObjects objects, Function<ObjectPath, List<Mirror>
     replace(mirror.id());
   }
 
+  public void report(String mirrorId) throws InterruptedException {
+    replace(mirrorId);
+  }
+
   /// Changes with each report that concerns the mirror.
   public String marks(Mirror mirror) throws InterruptedException {
     return mark(ALL) + " " + mark(mirror.id());

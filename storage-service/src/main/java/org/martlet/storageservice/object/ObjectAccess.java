@@ -1,10 +1,12 @@
 package org.martlet.storageservice.object;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.QueueId;
 import org.martlet.storageservice.container.AccountInfo;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
@@ -23,6 +25,13 @@ public final class ObjectAccess {
   private final InfoCache cache;
   private final VersionExpiry expiry;
   private final BiFunction<BucketImport, ContainerInfo, ReadThrough> sources;
+  private final Missed missed;
+
+  /// Hears of a mirror whose queue lacks a change.
+  @FunctionalInterface
+  public interface Missed {
+    void by(QueueId queue) throws InterruptedException;
+  }
 
   /// For a cluster that has not chosen what an expiry does to versions.
   public ObjectAccess(InfoCache cache) {
@@ -30,14 +39,16 @@ public final class ObjectAccess {
   }
 
   public ObjectAccess(InfoCache cache, VersionExpiry expiry) {
-    this(cache, expiry, (of, container) -> ReadThrough.NONE);
+    this(cache, expiry, (of, container) -> ReadThrough.NONE, queue -> {});
   }
 
   /// @param sources is asked only about attached buckets
   public ObjectAccess(
       InfoCache cache,
       VersionExpiry expiry,
-      BiFunction<BucketImport, ContainerInfo, ReadThrough> sources) {
+      BiFunction<BucketImport, ContainerInfo, ReadThrough> sources,
+      Missed missed) {
+    this.missed = missed;
     this.cache = cache;
     this.expiry = expiry;
     this.sources = sources;
@@ -115,6 +126,17 @@ public final class ObjectAccess {
   /// The container of an object, without a check of rights.
   public ContainerInfo containerOf(ObjectPath object) {
     return cache.containerOf(object);
+  }
+
+  /// Looks at the container's lease again after a change. A mirror that has begun meanwhile has no
+  /// entry for it, and its first walk may have passed the name.
+  @CanIgnoreReturnValue
+  ContainerInfo afterChange(ObjectTarget target) throws InterruptedException {
+    ContainerInfo now = cache.containerOf(target.path());
+    for (QueueId queue : target.events().missedIn(now, target.path())) {
+      missed.by(queue);
+    }
+    return now;
   }
 
   /// The account of an object.

@@ -60,6 +60,15 @@ record ObjectEvents(EventRules rules, Origin origin, String request, List<Mirror
             .toList();
   }
 
+  /// The queues that the container has for a name by now, and that these events lack.
+  List<QueueId> missedIn(ContainerInfo now, ObjectPath object) {
+    return now.mirrors().all().equals(mirrors)
+        ? List.of()
+        : ofCopy(now).queues(object).stream()
+            .filter(queue -> !queues(object).contains(queue))
+            .toList();
+  }
+
   /// The change with its queues. What a mirror notes about its own work queues nothing.
   DeviceChange queued(ObjectPath object, DeviceChange change) {
     boolean isNote =

@@ -150,6 +150,7 @@ public final class ObjectRegisters {
     Optional<VersionId> named = Optional.of(head.version()).filter(id -> !id.isNull());
     writer.setRegisters(
         target, new SetRegisters(named, head.data(), Map.of(register, value), false), head);
+    plain.afterChange(target);
     return before;
   }
 }

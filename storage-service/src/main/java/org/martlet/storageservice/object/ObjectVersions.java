@@ -127,11 +127,14 @@ public final class ObjectVersions {
     ContainerInfo container = access.removable(caller, object, version);
     ObjectTarget target = PlainObjects.target(caller, object, container);
     VersionId id = access.sourceOf(container).bring(caller, object, id(version));
+    boolean isMarker = false;
     if (id.isLockable()) {
       locks.remove(target, id, bypass && VersionLocks.mayBypass(caller, object, container));
-      return false;
+    } else {
+      isMarker = writer.deleteVersion(target, id).marker().isPresent();
     }
-    return writer.deleteVersion(target, id).marker().isPresent();
+    access.afterChange(target);
+    return isMarker;
   }
 
   /// Makes an older version the current one.
@@ -156,6 +159,7 @@ public final class ObjectVersions {
             : etag ->
                 new ListedHashes(keys.forWriting(object, Optional.empty()), object).seal(etag);
     writer.makeCurrent(target, id, target.events().textOfChoice(object, found.attributes(), seal));
+    access.afterChange(target);
     return found.attributes();
   }
 

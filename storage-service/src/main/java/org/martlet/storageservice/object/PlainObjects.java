@@ -166,7 +166,9 @@ public final class PlainObjects implements Objects {
       }
       seen = Optional.of(current);
     }
-    return new Changed(store.post(target, stored, seen));
+    Changed changed = new Changed(store.post(target, stored, seen));
+    afterChange(target);
+    return changed;
   }
 
   @Override
@@ -187,6 +189,11 @@ public final class PlainObjects implements Objects {
     container.mirrors().mustBeHomeOf(path);
     access.sourceOf(container).bringCurrent(caller, path);
     return here.get();
+  }
+
+  /// See [ObjectAccess#afterChange].
+  void afterChange(ObjectTarget target) throws InterruptedException {
+    access.afterChange(target);
   }
 
   ReadThrough sourceOf(ObjectPath path) {

@@ -51,7 +51,7 @@ public final class RacingWrites {
   Stored put(ObjectTarget target, ContainerInfo before, NewObject object, Content body)
       throws InterruptedException {
     Stored stored = store.put(target, guarded(target, before, object), body);
-    if (access.containerOf(target.path()).keepsWriteTo(before)) {
+    if (access.afterChange(target).keepsWriteTo(before)) {
       return stored;
     }
     if (stored.isVersion()) {
@@ -80,7 +80,8 @@ public final class RacingWrites {
   /// Takes a delete marker back if its container has been deleted.
   void confirm(ObjectTarget target, ContainerInfo before, Optional<VersionId> marker)
       throws InterruptedException {
-    if (marker.isPresent() && !access.containerOf(target.path()).keepsWriteTo(before)) {
+    ContainerInfo now = access.afterChange(target);
+    if (marker.isPresent() && !now.keepsWriteTo(before)) {
       remove(target, marker.get());
       throw new DeletedContainerFailure();
     }

@@ -94,5 +94,6 @@ public final class RetentionAndLegalHold {
         name,
         change,
         bypass && VersionLocks.mayBypass(caller, path, plain.containerOf(path)));
+    plain.afterChange(target);
   }
 }

@@ -157,13 +157,18 @@ public record StorageService(
     Containers plain =
         new Containers(listingServers, accounts, cache, cluster.policies(), config.accountLimits());
     // Objects read through to sources, whose records and copies are objects.
-    CompletableFuture<Attachments> attached = new CompletableFuture<>();
+    CompletableFuture<StorageService> made = new CompletableFuture<>();
     ObjectAccess access =
         new ObjectAccess(
-            cache, cluster.expiry(), (of, container) -> attached.join().of(of, container));
+            cache,
+            cluster.expiry(),
+            (of, container) -> made.join().attachments.of(of, container),
+            queue -> made.join().mirrorGaps().report(queue.toString()));
     ListingPages merged =
         Attachments.showing(
-            (of, container, page) -> attached.join().merged(of, container, page), pages, cache);
+            (of, container, page) -> made.join().attachments.merged(of, container, page),
+            pages,
+            cache);
     ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
@@ -199,28 +204,30 @@ public record StorageService(
             uploads,
             new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER)),
             own.clock());
-    attached.complete(
+    Attachments attachments =
         new Attachments(
-            remotes::source, copies, pages, config.limits().listingPage(), layers.heap()));
-    return new StorageService(
-        cluster,
-        storage,
-        limiter,
-        hints,
-        cache,
-        accounts,
-        containers,
-        access,
-        layers,
-        uploads,
-        openParts,
-        names,
-        own,
-        remotes,
-        attached.join(),
-        keys,
-        encryption,
-        misplaced);
+            remotes::source, copies, pages, config.limits().listingPage(), layers.heap());
+    made.complete(
+        new StorageService(
+            cluster,
+            storage,
+            limiter,
+            hints,
+            cache,
+            accounts,
+            containers,
+            access,
+            layers,
+            uploads,
+            openParts,
+            names,
+            own,
+            remotes,
+            attachments,
+            keys,
+            encryption,
+            misplaced));
+    return made.join();
   }
 
   /// @param work moves the stored bodies after a change
