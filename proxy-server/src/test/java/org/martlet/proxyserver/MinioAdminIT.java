@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -128,6 +129,41 @@ class MinioAdminIT {
     ok(first.get());
     ok(eve.ask("GET user-info?accessKey=eve"));
     assertThat(logIn("eve", SECRET)).isEqualTo(200);
+  }
+
+  @Test
+  void aUsersNewPasswordIsTheSecretOfHerKey() throws Exception {
+    McAsker before = user("fay");
+    String info = "GET user-info?accessKey=fay";
+    assertThat(changePassword("fay", SECRET, "a wrong guess")).isEqualTo(403);
+    ok(before.ask(info));
+
+    assertThat(changePassword("fay", SECRET, SECRET)).isEqualTo(204);
+
+    assertThat(before.ask(info)).contains("SignatureDoesNotMatch");
+    ok(as("fay", "chosen-secret").ask(info));
+    assertThat(logIn("fay", "chosen-secret")).isEqualTo(200);
+  }
+
+  @Test
+  void aKeyWithASecretOfItsOwnOutlastsANewPassword() throws Exception {
+    McAsker key = user("gus");
+    manage("POST", "users/test:gus/key", "{'key':'second-secret'}");
+
+    assertThat(changePassword("gus", "second-secret", "second-secret")).isEqualTo(204);
+
+    ok(key.ask("GET user-info?accessKey=gus"));
+  }
+
+  private int changePassword(String name, String password, String stated) throws Exception {
+    return proxy
+        .ask(
+            "POST",
+            "/api/v1/password",
+            Json.text(Map.of("old", stated, "new", "chosen-secret")),
+            "X-Auth-Token",
+            proxy.token("test:" + name, password))
+        .statusCode();
   }
 
   private int logIn(String name, String password) throws Exception {

@@ -44,6 +44,7 @@ public record PasswordRequests(
             guesses
                 .attempt(call.request().source(), login, old, () -> users.check(login, old))
                 .orElseThrow(this::wrong),
+        old,
         asked.next.orElseThrow(() -> missing("new")));
     return None.NONE;
   }

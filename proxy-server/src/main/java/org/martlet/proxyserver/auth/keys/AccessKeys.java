@@ -290,6 +290,23 @@ public final class AccessKeys implements Authenticator {
     return next;
   }
 
+  /// Gives a user's key another secret, if it has the old one. To know that is all the right it
+  /// takes.
+  ///
+  /// @return whether there was such a key
+  public boolean replaceSecret(String user, String id, String old, String next)
+      throws InterruptedException {
+    Optional<Opened> found =
+        (KeyPair.isId(id) ? store.find(id) : Optional.<Opened>empty())
+            .filter(
+                one -> one.key().user().equals(user) && one.key().isValid(around.clock().instant()))
+            .filter(one -> one.secret().equals(Optional.of(old)));
+    if (found.isPresent() && !put(found.get().key(), KeyPair.sent(id, next).secret(), found)) {
+      throw contested(id);
+    }
+    return found.isPresent();
+  }
+
   private void mustMake(Principal by, Wanted wanted) {
     if (!OwnUsers.isOwn(by) && (!by.isResellerAdmin() || by.id().equals(wanted.user()))) {
       throw new ApiException(

@@ -342,10 +342,12 @@ public final class UserAdministration {
         && users.hasKey(login, password);
   }
 
-  /// Changes the manager's own password.
+  /// Changes the manager's own password, also where it is the secret of the access key with the
+  /// user's name, as after `mc admin user add`.
   ///
   /// @param proof checks the old password
-  public void changePassword(Manager manager, Supplier<ClusterUsers.Found> proof, String next)
+  public void changePassword(
+      Manager manager, Supplier<ClusterUsers.Found> proof, String old, String next)
       throws InterruptedException {
     String login = manager.by().id();
     manager.audit().changes("user:ChangePassword", login);
@@ -363,6 +365,11 @@ public final class UserAdministration {
     if (doubt.isPresent()) {
       throw new ApiException(
           409, doubt.get() + " If no server has them any more: martlet users new-key " + login);
+    }
+    // The key comes first: after a failure, the same request can be sent again.
+    String id = OwnUsers.nameOf(login);
+    if (keys.replaceSecret(login, id, old, next)) {
+      manager.audit().changes("key:Update", login);
     }
     users.changeOwnKey(user, next);
   }
