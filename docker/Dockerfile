@@ -90,7 +90,7 @@ RUN { command -v curl || { apt-get update && apt-get install -y --no-install-rec
     && ln -s /opt/martlet/docker/minio /usr/bin/docker-entrypoint.sh
 EXPOSE 9000 9001
 ENTRYPOINT ["/usr/bin/minio"]
-CMD ["server", "/data"]
+CMD ["minio"]
 
 # The last stage is the default.
 FROM runtime

@@ -37,6 +37,43 @@ services:
       MINIO_DOMAIN: minio
     volumes: [/data1, /data2, /data3, /data4]
 
+  without-command:
+    image: martlet:for-minio
+    user: "1001"
+    read_only: true
+    environment:
+      MINIO_ROOT_USER: app
+      MINIO_ROOT_PASSWORD: ${MARTLET_KEY:?}
+      MINIO_DEFAULT_BUCKETS: photos
+      MINIO_DATA_DIR: /var/tmp/data
+    volumes: [/tmp, /var/tmp]
+
+  # A job that needs only the image's own mc.
+  buckets:
+    image: martlet:for-minio
+    profiles: [job]
+    depends_on: [older-variables]
+    environment:
+      PASSWORD: ${MARTLET_KEY:?}
+      URL: http://older-variables:9000
+    entrypoint: [sh, -ec]
+    command:
+      - |
+        mc alias set store $$URL app wrong-password && exit 1
+        mc alias set store $$URL app "$$PASSWORD"
+        mc ready store
+        mc mb --ignore-existing store/site
+        mc mb store/site && exit 1
+        mc version enable store/site
+        mc anonymous set public store/site
+        curl -sSfi -T /etc/hostname $$URL/site/a | grep -i x-amz-version-id
+        mc anonymous set download store/site
+        curl -sSf $$URL/site/a
+        curl -sf -T /etc/hostname $$URL/site/a && exit 1
+        mc anonymous set none store/site
+        mc anonymous set download store/site/only-a-prefix && exit 1
+        ! curl -sf $$URL/site/a
+
   # A job that makes a user for the first server. It needs MinIO's own mc: MC is the path of that program.
   provisioning:
     image: martlet:for-minio

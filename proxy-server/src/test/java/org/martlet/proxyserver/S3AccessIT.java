@@ -110,7 +110,7 @@ class S3AccessIT {
     expect(tester.ask("GET", "/minio/admin/v3/info", ""), 501, "MinIO's own API");
     expect(tester.ask("PUT", "/minio/admin/v3/set-bucket-quota", "{}"), 501, "MinIO's own API");
     expect(browser.ask("GET", "/minio/v2/metrics/cluster", ""), 501, "MinIO's own API");
-    expect(browser.ask("GET", "/minio/health/live", ""), 503, "starting");
+    expect(browser.ask("GET", "/minio/health/ready", ""), 503, "starting");
     expect(tester.ask("GET", "/b?events=s3:ObjectCreated:*&ping=10&suffix=", ""), 501, "mc watch");
     String[] form = {
       "Content-Type", "application/x-www-form-urlencoded", "Authorization", "AWS4-HMAC-SHA256 any"

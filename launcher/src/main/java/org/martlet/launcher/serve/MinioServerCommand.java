@@ -45,7 +45,6 @@ import picocli.CommandLine.Spec;
     })
 public final class MinioServerCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(MinioServerCommand.class);
-  private static final String CERTIFICATE = "MARTLET_PROXY_SERVER__TLS__CERTIFICATE";
 
   private final MachineServer server;
   private final MinioVariables variables;
@@ -145,18 +144,19 @@ public final class MinioServerCommand implements Callable<Integer> {
 
   private MinioAddresses addresses() {
     return new MinioAddresses(
-        Optional.ofNullable(address).or(() -> variables.value(Setting.ADDRESS)),
-        Optional.ofNullable(console).or(() -> variables.value(Setting.CONSOLE_ADDRESS)),
+        Optional.ofNullable(address).or(() -> variables.address(Setting.ADDRESS, Setting.PORT)),
+        Optional.ofNullable(console)
+            .or(() -> variables.address(Setting.CONSOLE_ADDRESS, Setting.CONSOLE_PORT)),
         Optional.ofNullable(storage));
   }
 
   /// MinIO would use HTTPS, so plain HTTP must not take its place unnoticed.
   private void refuseCertificate() {
     Path found = certificates.resolve("public.crt");
-    if (Files.exists(found) && variables.environment().getOrDefault(CERTIFICATE, "").isEmpty()) {
+    if (Files.exists(found) && !variables.namesCertificate()) {
       throw new UserMistake(
           "Martlet does not look for certificates. For HTTPS, set %s=%s and MARTLET_PROXY_SERVER__TLS__KEY=%s"
-              .formatted(CERTIFICATE, found, certificates.resolve("private.key")));
+              .formatted(MinioVariables.CERTIFICATE, found, certificates.resolve("private.key")));
     }
   }
 }

@@ -11,8 +11,9 @@ import org.martlet.control.machine.ManagedToml;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Variables;
 
-/// Reads MinIO's variables. No message has a value.
+/// Reads MinIO's variables, and those of Bitnami's image. No message has a value.
 record MinioVariables(Map<String, String> environment) {
+  static final String CERTIFICATE = "MARTLET_PROXY_SERVER__TLS__CERTIFICATE";
   private static final String FILE = "_FILE";
 
   /// A setting, with its names from the newest to the oldest.
@@ -20,7 +21,11 @@ record MinioVariables(Map<String, String> environment) {
     ACCESS_KEY("ROOT_USER", "ACCESS_KEY"),
     SECRET_KEY("ROOT_PASSWORD", "SECRET_KEY"),
     BUCKETS("DEFAULT_BUCKETS"),
-    VOLUMES("VOLUMES"),
+    VOLUMES("VOLUMES", "DATA_DIR"),
+    PORT("API_PORT_NUMBER"),
+    CONSOLE_PORT("CONSOLE_PORT_NUMBER"),
+    SCHEME("SCHEME"),
+    DISTRIBUTED("DISTRIBUTED_MODE_ENABLED"),
     ADDRESS("ADDRESS"),
     CONSOLE_ADDRESS("CONSOLE_ADDRESS"),
     DOMAINS("DOMAIN"),
@@ -52,6 +57,30 @@ record MinioVariables(Map<String, String> environment) {
     return Splitter.onPattern("[,\\s]").omitEmptyStrings().splitToList(value(setting).orElse(""));
   }
 
+  Optional<String> address(Setting whole, Setting port) {
+    return value(whole).or(() -> value(port).map(":"::concat));
+  }
+
+  boolean namesCertificate() {
+    return !environment.getOrDefault(CERTIFICATE, "").isEmpty();
+  }
+
+  /// Several separate stores must not pass for a cluster, nor HTTP for HTTPS.
+  private void refuseWhatWouldBeWeaker() {
+    if (!value(Setting.DISTRIBUTED).orElse("no").matches("(?i)no|false|0")) {
+      throw new UserMistake(
+          name(Setting.DISTRIBUTED)
+              + " must be no. For several machines: docs/run/install.md, or docs/run/kubernetes.md");
+    }
+    if (!value(Setting.SCHEME).orElse("http").equalsIgnoreCase("http") && !namesCertificate()) {
+      throw new UserMistake(
+          name(Setting.SCHEME)
+              + " must be http, unless "
+              + CERTIFICATE
+              + " and MARTLET_PROXY_SERVER__TLS__KEY name the files for HTTPS");
+    }
+  }
+
   MinioWebhooks webhooks() {
     return new MinioWebhooks(environment);
   }
@@ -68,6 +97,7 @@ record MinioVariables(Map<String, String> environment) {
   ///
   /// @throws UserMistake with MinIO's names, if the first key or a bucket is wrong
   Map<String, String> translated() {
+    refuseWhatWouldBeWeaker();
     Map<String, String> ours = new HashMap<>(environment);
     ours.keySet().removeAll(webhooks().variables());
     for (Setting setting : Setting.values()) {

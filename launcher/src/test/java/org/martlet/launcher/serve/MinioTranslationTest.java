@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.Network;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.launcher.serve.MinioVariables.Setting;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import picocli.CommandLine;
 
@@ -48,6 +49,8 @@ class MinioTranslationTest {
   @CsvSource({
     "OTHER, MINIO_ROOT_PASSWORD is missing",
     "MINIO_SECRET_KEY, MINIO_SECRET_KEY is wrong",
+    "MINIO_DISTRIBUTED_MODE_ENABLED, For several machines",
+    "MINIO_SCHEME, the files for HTTPS",
     "MARTLET_ACCESS_KEY, are both set"
   })
   void mistakesHaveTheNamesThatWereUsed(String name, String message) {
@@ -55,6 +58,25 @@ class MinioTranslationTest {
             new MinioVariables(Map.of("MINIO_ROOT_USER", "app", name, "hush"))::translated)
         .hasMessageContaining(message)
         .hasMessageNotContaining("hush");
+  }
+
+  @Test
+  void bitnamisVariablesNameTheDirectoryAndThePort() {
+    var given =
+        new MinioVariables(
+            Map.of(
+                "MINIO_DATA_DIR",
+                "/volume",
+                "MINIO_API_PORT_NUMBER",
+                "9100",
+                "MINIO_SCHEME",
+                "http",
+                "MINIO_DISTRIBUTED_MODE_ENABLED",
+                "no"));
+
+    assertThat(given.items(Setting.VOLUMES)).containsExactly("/volume");
+    assertThat(given.address(Setting.ADDRESS, Setting.PORT)).hasValue(":9100");
+    assertThat(given.translated()).isEmpty();
   }
 
   @Test

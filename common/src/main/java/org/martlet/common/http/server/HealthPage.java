@@ -27,7 +27,8 @@ import org.martlet.common.runtime.Readiness;
 /// `/ready` says the same.
 ///
 /// MinIO's paths answer like `/ready`. Its `live` does so only until the process has been ready
-/// once: scripts take it for the end of the start, and platforms for a reason to restart.
+/// once: scripts take it for the end of the start, and platforms for a reason to restart. Some
+/// scripts ignore its status, so during the start its response waits for a while.
 ///
 /// - Threads: any; looks for the file on the executor. After [#PATIENCE], the disk counts as hung,
 ///   and the last result is used.
@@ -43,6 +44,8 @@ public final class HealthPage {
 
   private static final String DISABLED = "DISABLED BY FILE";
   static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final int LOOKS_AT_START = 50;
+  private static final long MILLIS_BETWEEN_LOOKS = 200;
 
   private final Readiness readiness;
   private final Optional<Path> disablingFile;
@@ -87,7 +90,9 @@ public final class HealthPage {
       String path = request.rawPath();
       boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
       if (reads && (path.equals(READY) || OF_MINIO.contains(request.target()))) {
-        return disabled().thenCompose(disabled -> ready(request, disabled));
+        return started(path.equals(MINIO_LIVE) ? LOOKS_AT_START : 0)
+            .thenCompose(any -> disabled())
+            .thenCompose(disabled -> ready(request, disabled));
       }
       if (reads && path.equals(LIVE) && disablingFile.isPresent()) {
         return disabled()
@@ -99,6 +104,16 @@ public final class HealthPage {
       }
       return behind.handle(server);
     };
+  }
+
+  /// Whether the process has become ready, after so many further looks at most.
+  private CompletableFuture<Boolean> started(int looks) {
+    if (looks == 0 || wasReady || readiness.whyNot().isEmpty()) {
+      return CompletableFuture.completedFuture(looks > 0);
+    }
+    return new CompletableFuture<Integer>()
+        .completeOnTimeout(looks - 1, MILLIS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS)
+        .thenCompose(this::started);
   }
 
   private CompletableFuture<Boolean> disabled() {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -52,10 +54,14 @@ class HealthPageIT {
   void miniosLivenessWaitsOnlyForTheStart() throws Exception {
     Readiness readiness = new Readiness();
     try (Loopback loopback = serving(readiness, Optional.empty())) {
-      assertThat(ask(loopback, "GET", "/minio/health/live")).startsWith("503");
+      FutureTask<String> early = new FutureTask<>(() -> ask(loopback, "GET", "/minio/health/live"));
+      Thread.ofVirtual().start(early);
+      assertThat(early).as("it waits for the start").failsWithin(Duration.ofMillis(500));
+      assertThat(ask(loopback, "GET", "/minio/health/ready")).startsWith("503");
       readiness.started();
       assertThat(ask(loopback, "HEAD", "/minio/health/cluster")).isEqualTo("200 ");
       readiness.add(() -> Optional.of("no device is online"));
+      assertThat(early.get()).isEqualTo("200 ready\n");
       assertThat(ask(loopback, "GET", "/minio/health/live")).isEqualTo("200 ready\n");
       for (String page : List.of("ready", "cluster", "cluster/read")) {
         assertThat(ask(loopback, "GET", "/minio/health/" + page)).startsWith("503");
