@@ -33,8 +33,8 @@ export async function action(method, path, content, again = true) {
   } catch {
     throw new Refusal(0, 'The server does not answer.');
   }
-  // The session may be over. The operators' requests say that with 403.
-  if (again && !path.startsWith('session/') && answer.status === (path.startsWith('cluster/') ? 403 : 401)) {
+  // The session may be over.
+  if (again && !path.startsWith('session/') && answer.status === 401) {
     await resume();
     return action(method, path, content, false);
   }
@@ -45,18 +45,6 @@ export async function action(method, path, content, again = true) {
 
 export const offers = () => action('GET', 'samples');
 export const signIn = async (user, key) => enter(await action('POST', 'session/start', { user, key }));
-export const clusterStatus = () => action('GET', 'cluster/status');
-export const lately = () => action('GET', 'cluster/lately');
-export const recentLog = text => action('GET', 'cluster/log?' + new URLSearchParams({ text }));
-export const logLevels = server => action('GET', 'cluster/levels?' + new URLSearchParams({ server }));
-export const setLogLevel = order => action('POST', 'cluster/levels', order);
-export const ring = (name, weights) => action('GET', 'cluster/ring?' + new URLSearchParams([['ring', name], ...weights.map(weight => ['w', weight])]));
-export const resumeReplication = () => action('POST', 'cluster/resume');
-export const listJobs = () => action('GET', 'cluster/jobs');
-export const steerJob = (act, order) => action('POST', 'cluster/jobs/' + act, order);
-export const pushRings = () => action('POST', 'cluster/push');
-export const changeRing = order => action('POST', 'cluster/ring', order);
-export const where = path => action('GET', 'cluster/where?p=' + encodeURIComponent(path));
 export const shareLink = (path, until, inside) => action('POST', 'links', { path, until, shown: inside });
 // When files of a container expire, in seconds since 1970; 0 is never.
 export const expiries = async (path, names) => (await action('POST', 'expiries', { path, names })).dates;

@@ -1,7 +1,7 @@
 // A button for a problem that goes with one click. The command stays beside it for those who may not click.
 import { useState } from 'preact/hooks';
 import { html } from './html.js';
-import { pushRings, resumeReplication } from './api.js';
+import { pushRings, resumeReplication } from './page/operations.js';
 import { note } from './dialogs.js';
 
 const FIXES = {

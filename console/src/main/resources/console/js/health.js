@@ -1,6 +1,6 @@
 // Shows whether the cluster is well: first the problems, then the disks.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { action } from './api.js';
+import { allAccounts } from './page/operations.js';
 import { html } from './html.js';
 import { Lately } from './lately.js';
 import { ErasureCoding } from './machines/erasure.js';
@@ -102,7 +102,7 @@ function Objects({ capacity: { objects }, time }) {
   useEffect(() => {
     if (isAsking.current) return;
     isAsking.current = true;
-    action('GET', 'cluster/accounts').then(set, () => set(null)).finally(() => { isAsking.current = false; });
+    allAccounts().then(set, () => set(null)).finally(() => { isAsking.current = false; });
   }, [time]);
   return html`<dl class="stats">
     <div><dt>Current objects</dt><dd>${accounts?.complete ? accounts.objects.toLocaleString() : '–'} <small>as in <a href=${link({ page: 'users', container: 'accounts' })}>Accounts</a></small></dd></div>

@@ -1,7 +1,7 @@
 // Shows what has happened in the last 24 hours: figures as lines, and events.
 import { useEffect, useState } from 'preact/hooks';
 import { html } from './html.js';
-import { lately } from './api.js';
+import { lately } from './page/operations.js';
 import { link } from './place.js';
 import { count, shown, sizeText, when } from './words.js';
 

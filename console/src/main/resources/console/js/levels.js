@@ -1,7 +1,7 @@
 // Shows how much a server logs, and changes it.
 import { useEffect, useState } from 'preact/hooks';
 import { html } from './html.js';
-import { logLevels, setLogLevel } from './api.js';
+import { logLevels, setLogLevel } from './page/operations.js';
 import { shown } from './words.js';
 
 const LEVELS = ['off', 'error', 'warn', 'info', 'debug', 'trace'];

@@ -1,7 +1,7 @@
 // Shows the latest warnings and errors of all servers.
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { html, Icon } from './html.js';
-import { recentLog } from './api.js';
+import { recentLog } from './page/operations.js';
 import { Levels } from './levels.js';
 import { go, link } from './place.js';
 import { count, shown } from './words.js';

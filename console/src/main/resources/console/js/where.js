@@ -1,7 +1,7 @@
 // Shows which disks have an object, a container or an account, and whether that is right.
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { html, Icon } from './html.js';
-import { where } from './api.js';
+import { where } from './page/operations.js';
 import { go } from './place.js';
 import { shown, sizeText } from './words.js';
 

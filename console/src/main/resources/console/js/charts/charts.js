@@ -1,7 +1,7 @@
 // @ts-check
 // The page of charts: capacity with its forecast, and requests.
 import { useEffect } from 'preact/hooks';
-import { lately } from '../api.js';
+import { lately } from '../page/operations.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
 import { Capacity } from './capacity.js';

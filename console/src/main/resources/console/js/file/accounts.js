@@ -1,7 +1,7 @@
 // @ts-check
 // Leads operators from the buckets of one account to those of the others.
 import { accountName } from '../account.js';
-import { action } from '../api.js';
+import { someAccounts } from '../page/operations.js';
 import { html } from '../html.js';
 import { useLoaded } from '../page/loaded.js';
 import { link } from '../place.js';
@@ -12,7 +12,7 @@ const SHOWN = 8;
 /** @param {{account: string}} props the one that is open */
 export function OtherAccounts({ account }) {
   /** @type {import('../people/accounts.js').Report | undefined} */
-  const report = useLoaded(() => action('GET', 'cluster/some-accounts')).value;
+  const report = useLoaded(someAccounts).value;
   const others = report?.accounts.filter(one => one.account !== account && one.containers > 0) ?? [];
   const hasMore = others.length > SHOWN || report?.complete === false;
   return (others.length > 0 || hasMore) && html`<nav class="others" aria-label="Other accounts">

@@ -1,7 +1,7 @@
 // @ts-check
 // The page of jobs and services: their progress, pause and rate.
 import { useState } from 'preact/hooks';
-import { listJobs, steerJob } from '../api.js';
+import { listJobs, steerJob } from '../page/operations.js';
 import { Change, note, question } from '../dialogs.js';
 import { html } from '../html.js';
 import { usePolled } from '../machines/status.js';

@@ -1,7 +1,7 @@
 // @ts-check
 // Chooses the page for #/cluster/machines/<address>/<disk>?p=<task>.
 import { useRef } from 'preact/hooks';
-import { action } from '../api.js';
+import { listDisks, listMachines } from '../page/operations.js';
 import { html } from '../html.js';
 import { Loaded } from '../page/loaded.js';
 import { shown } from '../words.js';
@@ -40,8 +40,7 @@ function OfMachine({ cluster, place }) {
   const known = cluster.machines.find(one => one.address === given || hostOf(one.address) === given);
   const machine = known ?? bareMachine(cluster.status, given), { address } = machine;
   const disk = name ? machine.disks.find(one => one.name === name) ?? { name, devices: [] } : undefined;
-  const state = usePolled(async () => (known ? action('GET', 'cluster/disks?machine=' + encodeURIComponent(address))
-    : { answers: false, disks: [] }), 2, [!known]);
+  const state = usePolled(async () => (known ? listDisks(address) : { answers: false, disks: [] }), 2, [!known]);
   // Tells what has left from what has never been there.
   const seen = useRef(new Set()).current;
   /** @param {Subject['local']} local */
@@ -60,7 +59,7 @@ function OfMachine({ cluster, place }) {
 
 /** @param {{place: Subject['place'], status?: import('./status.js').Status, fault: string}} props */
 export function Machines({ place, status, fault }) {
-  const state = usePolled(() => action('GET', 'cluster/machines'), 1);
+  const state = usePolled(listMachines, 1);
   if (!status || !state.value) return html`<${NotKnown} fault=${fault || state.fault} />`;
   /** @param {Overview} overview */
   const page = overview => {

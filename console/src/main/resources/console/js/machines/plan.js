@@ -1,7 +1,7 @@
 // @ts-check
 // `martlet cluster apply` on a page: the plan, the question, and the progress.
 import { useEffect } from 'preact/hooks';
-import { action } from '../api.js';
+import { confirmPlan, planFor } from '../page/operations.js';
 import { Change, question } from '../dialogs.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
@@ -84,7 +84,7 @@ function Decision({ cluster, wish, onBegun, plan }) {
   const act = blocked ? 'Note it for later' : kept.length ? 'Keep it' : steps ? 'Move the data' : 'Finish the change';
   const fewer = plan.replicas < (cluster.status.capacity.policies[0]?.replicas ?? 0) && html`<p class="wrong">
     Afterwards, each object has only ${count(plan.replicas, 'replica')}. To avoid that, add a disk first.</p>`;
-  const send = () => action('POST', blocked ? 'cluster/mark' : 'cluster/apply', { ...wish, revision, changes });
+  const send = () => confirmPlan(blocked ? 'mark' : 'apply', { ...wish, revision, changes });
   const confirm = async () => {
     const made = await question((/** @type {{close: Function}} */ { close }) => html`
       <${Change} title="Change the cluster" act=${act} danger=${wish?.act === 'drop'} close=${close} send=${send}>
@@ -110,7 +110,7 @@ function Decision({ cluster, wish, onBegun, plan }) {
 /** @param {Props} props */
 function Planned(props) {
   const { cluster: { record, status, progress }, wish } = props, query = String(new URLSearchParams(wish));
-  const state = useLoaded(() => action('GET', 'cluster/plan?' + query), [query, record?.revision]);
+  const state = useLoaded(() => planFor(wish), [query, record?.revision]);
   // A machine that has just joined may still be starting.
   useEffect(() => {
     const timer = state.value?.obstacles.length ? setTimeout(state.reload, AGAIN_MILLIS) : 0;

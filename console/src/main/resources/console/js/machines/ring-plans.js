@@ -1,6 +1,6 @@
 // @ts-check
 // What other weights would do to the rings, for all of them together.
-import { ring as ask } from '../api.js';
+import { ring as ask } from '../page/operations.js';
 import { html } from '../html.js';
 import { useLoaded } from '../page/loaded.js';
 import { lasting, sizeText } from '../words.js';

@@ -1,7 +1,7 @@
 // @ts-check
 // Shows which rings the servers have, what other weights of the disks would move, and changes them.
 import { useState } from 'preact/hooks';
-import { changeRing } from '../api.js';
+import { changeRing } from '../page/operations.js';
 import { Change, note, question } from '../dialogs.js';
 import { Fix } from '../fix.js';
 import { html } from '../html.js';

@@ -1,7 +1,7 @@
 // @ts-check
 // Asks for the state of the cluster again and again, as long as somebody can see the page.
 import { useEffect } from 'preact/hooks';
-import { clusterStatus } from '../api.js';
+import { clusterStatus } from '../page/operations.js';
 import { useLoaded } from '../page/loaded.js';
 
 /**

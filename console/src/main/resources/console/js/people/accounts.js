@@ -1,7 +1,7 @@
 // @ts-check
 // What each account uses, the largest first.
 import { accountName } from '../account.js';
-import { action } from '../api.js';
+import { allAccounts } from '../page/operations.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
 import { Table } from '../page/table.js';
@@ -28,7 +28,7 @@ const row = one => [html`<a href=${linkTo('accounts', one.account)}>${accountNam
 /** @param {import('./directory.js').Page} props */
 function List({ me }) {
   const state = useLoaded(async () => {
-    const [report, users] = await Promise.all([action('GET', 'cluster/accounts'), usersOf('').catch(() => [])]);
+    const [report, users] = await Promise.all([allAccounts(), usersOf('').catch(() => [])]);
     /** @type {Account[]} */
     const counted = report.accounts;
     // A quota can be set before the first container is made.

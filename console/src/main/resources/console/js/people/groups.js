@@ -14,6 +14,7 @@ import {
   attachedTo, directoryOf, groupPath, groupsOf, groupTitle, isPlain, isStored, linkTo, managesPolicies, membersOf,
   newGroup, OWNER, providersWith, regroup, seesAll,
 } from './directory.js';
+import { InlinePolicies } from './inline.js';
 import { AccountChoice, chosenAccount, toGroup, toPolicy, toUser } from './links.js';
 import { edit, Head, listed, Picker, Section, usePicked } from './parts.js';
 import { useKeptKeys } from './user-forms.js';
@@ -102,7 +103,8 @@ const Group = ({ all, name, reload }) => html`<${State} all=${all} name=${name} 
       && 'Choose members'}>
     <p>${listed([...membersOf(all, name).map(one => toUser(one.user)), ...externals(all, name)])}</p><//>
   <${Section} title="Policies" act=${managesPolicies(all) && 'Choose policies'}
-    onAct=${() => edit(ChoosePolicies, { all, kind: 'groups', name }, reload)}><p>${policies(all, name)}</p><//>`;
+    onAct=${() => edit(ChoosePolicies, { all, kind: 'groups', name }, reload)}><p>${policies(all, name)}</p><//>
+  <${InlinePolicies} all=${all} kind="groups" name=${name} reload=${reload} />`;
 
 /** @param {Listed} all */
 const table = all => html`<${Table} label="Groups" columns=${[['Group'], ['Members'], ['Policies']]}

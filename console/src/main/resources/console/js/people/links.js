@@ -1,6 +1,6 @@
 // @ts-check
 // The ways between users, groups, policies and accounts.
-import { action } from '../api.js';
+import { allAccounts } from '../page/operations.js';
 import { html } from '../html.js';
 import { useLoaded } from '../page/loaded.js';
 import { go } from '../place.js';
@@ -35,7 +35,7 @@ export function AccountChoice({ me, place }) {
   // Projects of Keystone have neither users nor rules here.
   const used = useLoaded(async () => {
     /** @type {{accounts: {account: string}[]}} */
-    const { accounts } = await action('GET', 'cluster/accounts');
+    const { accounts } = await allAccounts();
     return accounts.filter(one => one.account.startsWith(prefix)).map(one => one.account.slice(prefix.length));
   });
   const names = sorted([account, ...accountsOf(me, users.value ?? []), ...used.value ?? []]);

@@ -15,6 +15,7 @@ import {
   accountOf, groupsIn, isOfKeystone, isStored, linkTo, managesPolicies, memberOf, OPERATOR, OWNER, policiesOf, roleOf,
   seesAll, userPath, usersOf, withoutRoles,
 } from './directory.js';
+import { InlinePolicies } from './inline.js';
 import { stayIn, toGroup, toPolicy } from './links.js';
 import { edit, Head, listed, saved, Section } from './parts.js';
 import { Rights } from './rights.js';
@@ -104,7 +105,8 @@ function PoliciesOf({ all, user, reload }) {
     <${Table} label="Policies" columns=${[['Policy'], ['Attached to']]} rows=${rows} />
     <p class="soft">${!rows.length && 'No policy is attached. '}${groups.includes(OPERATOR)
     ? 'Policies do not bind operators.'
-    : isOwner && 'An owner has all rights in the account: only a Deny takes any away.'}</p><//>`;
+    : isOwner && 'An owner has all rights in the account: only a Deny takes any away.'}</p><//>
+    <${InlinePolicies} all=${all} kind="users" name=${name} reload=${reload} />`;
 }
 
 /** @param {{me: Me, login: string}} props */

@@ -285,7 +285,14 @@ class ConsoleTest {
       send("GET", path, "", "X-Auth-Token", "token of op:a");
     }
     assertThat(asked).isEmpty();
-    for (String path : List.of("/s3/AUTH_a/c/o", "/api/v1/keys", "/api/v1/policies/p")) {
+    for (String path :
+        List.of(
+            "/s3/AUTH_a/c/o",
+            "/api/v1/keys",
+            "/api/v1/policies/p",
+            "/api/v1/cluster/status",
+            "/api/v1/jobs",
+            "/api/v1/usage")) {
       assertThat(send("GET", path, "").status()).isEqualTo(401);
       Response response = send("GET", path, "", "X-Auth-Token", "token of a:b");
       assertThat(asked.getLast().target()).isEqualTo(path);

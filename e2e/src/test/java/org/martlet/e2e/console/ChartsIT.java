@@ -15,7 +15,7 @@ class ChartsIT extends AdminCase {
       const fill = (object, fields) => Object.assign(Object.seal(object), fields);
       window.fetch = async (url, options) => {
         const response = await real(url, options);
-        if (!url.endsWith('cluster/lately')) return response;
+        if (!url.endsWith('cluster/history')) return response;
         const history = fill(await response.json(), {
           times: row(1440, i => now - (1439 - i) * 60),
           requests: row(1440, i => 500 + i % 400),

@@ -240,7 +240,7 @@ class MachineStepsIT extends AdminCase {
   /// Asks the API below `cluster/` until a condition holds for its response, `all`.
   private JsonNode awaitResponse(String path, String condition) {
     String asked =
-        ".then(api => api.action('GET', 'cluster/%s')).then(all => %s && JSON.stringify(all))";
+        ".then(api => api.ask('GET', '/api/v1/cluster/%s')).then(one => one.json()).then(all => %s && JSON.stringify(all))";
     return JsonMapper.shared()
         .readTree((String) browser.await(API + asked.formatted(path, condition)));
   }

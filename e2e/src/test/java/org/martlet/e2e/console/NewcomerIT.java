@@ -28,8 +28,8 @@ class NewcomerIT extends AdminCase {
   /// The survey of accounts is kept ten times as long as it took.
   private static final String IS_SURVEYED =
       """
-      import(new URL('js/api.js', location))
-        .then(api => api.action('GET', 'cluster/accounts'))
+      import(new URL('js/page/operations.js', location))
+        .then(api => api.allAccounts())
         .then(report => report.accounts.some(one => one.account == 'AUTH_photos' && one.objects))""";
 
   private ServedMachine server;

@@ -176,6 +176,29 @@ class PeopleIT extends AdminCase {
   }
 
   @Test
+  void anOwnerSeesAndRemovesInlinePolicies() throws Exception {
+    user("owls:boss", ".admin").createContainer("barn");
+    SwiftClient ann = user("owls:ann", "hunters");
+    String policy = "{'Statement': [{'Effect': 'Allow', 'Action': 's3:%s', 'Resource': '*'}]}";
+    api("PUT", "users/owls:ann/policies/listing", policy.formatted("ListBucket"));
+    api("PUT", "groups/hunters/policies/fetching?account=owls", policy.formatted("GetObject"));
+    signIn("owls:boss", KEY, "#/users/");
+    keyboard.press("owls:ann");
+    browser.awaitText("List barn/\tYes");
+    keyboard.press("listing");
+    browser.awaitText("\"s3:ListBucket\"");
+    look("people-inline");
+    keyboard.press("Remove listing");
+    confirm("Remove");
+    browser.awaitText("List barn/\tNo");
+    assertThat(ann.get("/barn").statusCode()).isEqualTo(403);
+
+    keyboard.press("hunters");
+    keyboard.press("fetching");
+    browser.awaitText("\"s3:GetObject\"");
+  }
+
+  @Test
   void anOwnerWritesAPolicyAndGivesItToAUser() throws Exception {
     SwiftClient boss = user("bats:boss", ".admin");
     boss.createContainer("attic");

@@ -134,7 +134,7 @@ class SignOnIT {
     browser.press("Identity providers");
     browser.awaitText("corp (OpenID Connect)");
     browser.awaitText("Works:");
-    browser.await("import('./js/api.js').then(api => api.lately()).then(() => true)");
+    browser.await("import('./js/page/operations.js').then(api => api.lately()).then(() => true)");
     browser.picture("sign-on-operator");
     assertThat(browser.complaints()).isEmpty();
 
