@@ -56,6 +56,7 @@ class ClusterOperationsIT {
           cluster/log-levels?server=n1:6200   | 200 | {"n1:6200":"info"}
           cluster/where?path=a/c/100%25%20%3F | 200 | a/c/100% ?
           cluster/machines                    | 400 | no machines
+          cluster/layout                      | 400 | no machines
           cluster/disks?machine=m             | 400 | no machines
           cluster/plan?act=drain&machine=m    | 400 | no machines
           cluster/plan?disk=d1                | 400 | A removal needs

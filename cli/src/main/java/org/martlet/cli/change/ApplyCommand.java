@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.terminal.Confirmation;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Option;
           + " are served meanwhile. If it is interrupted, run it again, on any machine."
     },
     footer = {"", "Exit code: 0 all data is in its place; 1 it is not."})
-public final class ApplyCommand extends LayoutCommand {
+public final class ApplyCommand extends PortableCommand {
   static final int MOST_REPLICAS = 9;
 
   @Option(
@@ -113,7 +114,7 @@ public final class ApplyCommand extends LayoutCommand {
       Rollout.check(force ? List.of() : plan.unfit());
       Rollout.check(rollout.obstacles(layout, disks, plan));
       if (!dryRun) {
-        confirm(plan);
+        confirm(plan.steps());
         if (!rollout.run(unchanged ? layout : store.change(wished), plan)) {
           progress.println("Somebody has changed the cluster's record, so there is a new plan.\n");
           continue;
@@ -133,6 +134,29 @@ public final class ApplyCommand extends LayoutCommand {
         out.println(Json.indented(plan.report()));
       }
       return;
+    }
+  }
+
+  @Override
+  Set<String> optionsOfApi() {
+    return Set.of("--yes", "--dry-run", "--json", "--timeout");
+  }
+
+  @Override
+  void run(ApiChanges cluster, PrintWriter out, PrintWriter err) {
+    checkOptions();
+    Optional<Instant> deadline = Optional.ofNullable(timeout).map(Instant.now()::plusSeconds);
+    ApiChanges.Proposal proposal = cluster.plan(Optional.empty());
+    if (!json) {
+      out.println(proposal.text());
+    }
+    proposal.check();
+    if (!dryRun) {
+      confirm(proposal.shown().plan().steps());
+      cluster.apply(proposal, deadline, json ? err : out);
+    }
+    if (json) {
+      out.println(Json.indented(proposal.shown().plan()));
     }
   }
 
@@ -174,8 +198,8 @@ public final class ApplyCommand extends LayoutCommand {
     }
   }
 
-  private void confirm(Plan plan) {
-    if (yes || plan.steps() == 0) {
+  private void confirm(int steps) {
+    if (yes || steps == 0) {
       return;
     }
     Confirmation.ask();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 
 /// The common parts of the commands about the cluster's record.
 public abstract class LayoutCommand implements Callable<Integer> {
-  private static final Duration ANSWER = Duration.ofSeconds(30);
+  static final Duration ANSWER = Duration.ofSeconds(30);
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ClusterFile file = new ClusterFile();

@@ -3,7 +3,10 @@ package org.martlet.cli.change;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.control.api.ClusterChanges.Act;
+import org.martlet.control.api.ClusterChanges.Wish;
 import org.martlet.control.change.LoneMachine;
 import org.martlet.control.change.Removal;
 import org.martlet.control.cluster.Cluster;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "Mark machines to leave the cluster. martlet cluster apply then drains them: they hand over"
           + " their data, and must run until it has ended."
     })
-public final class RemoveCommand extends LayoutCommand {
+public final class RemoveCommand extends PortableCommand {
   @Parameters(
       paramLabel = "MACHINE",
       arity = "1..*",
@@ -51,18 +54,40 @@ public final class RemoveCommand extends LayoutCommand {
 
   @Override
   void run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
+    checkOptions();
+    Presence presence = cancel ? Presence.STAYING : dead ? Presence.LOST : Presence.DRAINING;
+    Removal removal = new Removal(names, Optional.ofNullable(disk), presence);
+    LayoutStore store = LoneMachine.store(cluster, client);
+    Layout layout =
+        (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client, force));
+    print(Pending.of(layout).lines(), out);
+  }
+
+  @Override
+  Set<String> optionsOfApi() {
+    return Set.of("--disk", "--dead", "--cancel");
+  }
+
+  @Override
+  void run(ApiChanges cluster, PrintWriter out, PrintWriter err) {
+    checkOptions();
+    if (names.size() > 1) {
+      throw new UserMistake("with a log-in, name one machine at a time");
+    }
+    Act act = cancel ? Act.KEEP : dead ? Act.DROP : Act.DRAIN;
+    print(cluster.mark(new Wish(act, names.getFirst(), Optional.ofNullable(disk))), out);
+  }
+
+  private void checkOptions() {
     if (dead && cancel) {
       throw new UserMistake("--dead and --cancel exclude each other");
     }
     if (force && !dead) {
       throw new UserMistake("--force is only for machines that are gone for good: add --dead");
     }
-    Presence presence = cancel ? Presence.STAYING : dead ? Presence.LOST : Presence.DRAINING;
-    Removal removal = new Removal(names, Optional.ofNullable(disk), presence);
-    LayoutStore store = LoneMachine.store(cluster, client);
-    Layout layout =
-        (force ? store.withoutMajority() : store).change(now -> removal.marked(now, client, force));
-    List<String> pending = Pending.of(layout).lines();
+  }
+
+  private void print(List<String> pending, PrintWriter out) {
     if (pending.isEmpty()) {
       out.println("Nothing is pending.");
       return;

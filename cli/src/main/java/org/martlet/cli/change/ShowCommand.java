@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
+import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.change.Overview;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
-import org.martlet.control.layout.Pending;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "show",
     mixinStandardHelpOptions = true,
     description = "Show the cluster's machines and disks, and what is pending.")
-public final class ShowCommand extends LayoutCommand {
+public final class ShowCommand extends PortableCommand {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
@@ -47,15 +47,22 @@ public final class ShowCommand extends LayoutCommand {
       out.println(Json.indented(overview.report()));
       return;
     }
-    Sheet sheet = new Sheet().section("Machines");
-    overview.machines(sheet);
-    sheet.section("The cluster").rows(overview.facts());
-    List<String> pending = Pending.of(layout).lines();
-    if (!pending.isEmpty()) {
-      sheet.section("Pending, for martlet cluster apply");
-      pending.forEach(sheet::line);
+    out.print(overview.text());
+  }
+
+  @Override
+  Set<String> optionsOfApi() {
+    return Set.of("--json");
+  }
+
+  @Override
+  void run(ApiChanges cluster, PrintWriter out, PrintWriter err) {
+    ClusterChanges.Shown shown = cluster.show();
+    if (json) {
+      out.println(Json.indented(shown.layout()));
+    } else {
+      shown.text().lines().map(Sheet::shown).forEach(out::println);
     }
-    out.print(sheet);
   }
 
   private static void write(Layout layout, Path directory) {

@@ -28,18 +28,28 @@ abstract class DiskCommand implements Callable<Integer> {
   @Spec CommandSpec spec = CommandSpec.create();
   @Mixin ClusterFile file = new ClusterFile();
 
+  @FunctionalInterface
+  interface Work {
+    void run(Workshop here) throws IOException;
+  }
+
   /// @throws UserMistake if the command cannot continue
   abstract void run(Workshop here) throws IOException;
 
   @Override
   public final Integer call() {
     Logging.quiet();
+    onThisMachine(file, spec, this::run);
+    return 0;
+  }
+
+  static void onThisMachine(ClusterFile file, CommandSpec spec, Work work) {
     Cluster cluster = ServerFiles.cluster(file.path());
     try (NodeClient client = new NodeClient(cluster, ANSWER)) {
       Optional<Home> home = file.home();
       Bays bays = home.isPresent() ? new HomeBays(home.get()) : RootBays.of(file.path(), cluster);
-      run(new Workshop(bays, cluster, client, new PrintWriter(spec.commandLine().getOut(), true)));
-      return 0;
+      work.run(
+          new Workshop(bays, cluster, client, new PrintWriter(spec.commandLine().getOut(), true)));
     } catch (DeviceRefused e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = "Add, replace or remove disks of this machine while it serves.",
     subcommands = {
+      ListDisksCommand.class,
       AddDiskCommand.class,
       ReplaceDiskCommand.class,
       RemoveDiskCommand.class,

@@ -2,11 +2,20 @@ package org.martlet.cli.disk;
 
 import java.io.Console;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.martlet.cli.change.ApiChanges;
 import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.status.ApiSource;
+import org.martlet.cli.terminal.Confirmation;
+import org.martlet.cli.user.NamedLogin;
+import org.martlet.control.api.ClusterChanges.Act;
+import org.martlet.control.api.ClusterChanges.Wish;
 import org.martlet.control.change.LoneMachine;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.disk.Bay;
@@ -15,11 +24,15 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
+import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `martlet disk remove`.
 @Command(
@@ -30,8 +43,11 @@ import picocli.CommandLine.Parameters;
       "It runs martlet cluster apply, which shows the plan and asks. If it is interrupted, run it"
           + " again."
     })
-final class RemoveDiskCommand extends DiskCommand {
-  @Parameters(paramLabel = "DISK", description = DISK)
+final class RemoveDiskCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private NamedLogin login = new NamedLogin();
+
+  @Parameters(paramLabel = "DISK", description = DiskCommand.DISK)
   private String disk = "";
 
   @Option(
@@ -44,8 +60,44 @@ final class RemoveDiskCommand extends DiskCommand {
       description = "Do not ask.")
   private boolean yes;
 
+  @Option(
+      names = "--machine",
+      paramLabel = "ADDRESS",
+      description = "The disk's machine, if it is not this one. A proxy then takes the steps.")
+  private @Nullable String machine;
+
   @Override
-  void run(Workshop here) throws IOException {
+  public Integer call() {
+    Logging.quiet();
+    if (machine != null) {
+      throughApi(machine);
+    } else if (login.localCluster().isPresent()) {
+      DiskCommand.onThisMachine(login.files(), spec, this::run);
+    } else {
+      throw new UserMistake("with a log-in, name the disk's machine: --machine ADDRESS");
+    }
+    return 0;
+  }
+
+  private void throughApi(String address) {
+    PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);
+    try (ApiSource api = new ApiSource(login)) {
+      ApiChanges cluster = new ApiChanges(api);
+      ApiChanges.Proposal proposal =
+          cluster.plan(
+              Optional.of(new Wish(dead ? Act.DROP : Act.DRAIN, address, Optional.of(disk))));
+      out.println(proposal.text());
+      proposal.check();
+      if (!yes) {
+        Confirmation.ask();
+      }
+      cluster.apply(proposal, Optional.empty(), out);
+    }
+    out.println(
+        "Before you unmount the disk, run this on its machine: martlet disk remove " + disk);
+  }
+
+  private void run(Workshop here) throws IOException {
     Bay bay = here.bays().called(disk);
     here.bays().checkClosable(bay);
     Member member = here.member().orElseThrow(() -> madeByHand(bay));
@@ -98,7 +150,7 @@ final class RemoveDiskCommand extends DiskCommand {
   }
 
   private void apply(Member member, Bay bay) {
-    List<String> arguments = new ArrayList<>(List.of("--cluster", file.path().toString()));
+    List<String> arguments = new ArrayList<>(List.of("--cluster", login.files().path().toString()));
     if (yes) {
       arguments.add("--yes");
     }

@@ -17,6 +17,7 @@ import org.martlet.control.status.LogSurvey;
 import org.martlet.control.where.WhereReport;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Paging;
 import org.martlet.proxyserver.cluster.JobRequests;
 import org.martlet.proxyserver.cluster.JobRequests.JobName;
 import org.martlet.proxyserver.cluster.JobRequests.JobRate;
@@ -68,7 +69,8 @@ public final class ApiSource implements ClusterSource {
 
   @Override
   public JobSurvey.Listing jobs() {
-    return get(JobRequests.LIST, None.NONE);
+    JobRequests.JobPage all = get(JobRequests.LIST, Paging.FIRST);
+    return new JobSurvey.Listing(all.jobs(), all.missing());
   }
 
   @Override
@@ -88,19 +90,24 @@ public final class ApiSource implements ClusterSource {
     }
   }
 
-  private <P extends Record, R> R get(Operation<P, None, R> operation, P parameters) {
+  public <P extends Record, R> R get(Operation<P, None, R> operation, P parameters) {
+    return call(operation, parameters, None.NONE);
+  }
+
+  /// @throws UserMistake if the proxy refuses, or does not answer
+  public <P extends Record, B, R> R call(Operation<P, B, R> operation, P parameters, B body) {
     try {
-      return renewing(operation, parameters);
+      return renewing(operation, parameters, body);
     } catch (UserApi.Refused e) {
       throw mistake(e);
     }
   }
 
   /// `--watch` outlasts a token.
-  private <P extends Record, R> R renewing(Operation<P, None, R> operation, P parameters)
+  private <P extends Record, B, R> R renewing(Operation<P, B, R> operation, P parameters, B body)
       throws UserApi.Refused {
     try {
-      return api.call(operation, parameters);
+      return api.call(operation, parameters, body);
     } catch (UserApi.Refused e) {
       if (e.status() != 401) {
         throw e;
@@ -108,7 +115,7 @@ public final class ApiSource implements ClusterSource {
       UserApi expired = api;
       api = login.open();
       expired.close();
-      return api.call(operation, parameters);
+      return api.call(operation, parameters, body);
     }
   }
 

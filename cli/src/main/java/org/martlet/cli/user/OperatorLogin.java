@@ -19,6 +19,10 @@ class OperatorLogin extends Login {
     return open(null, "Set ST_USER and ST_KEY.");
   }
 
+  public final ClusterFile files() {
+    return cluster;
+  }
+
   /// The cluster's file; empty if this machine has none, but the variables name a user.
   final Optional<Path> clusterFile() {
     boolean mayLogIn = !cluster.isNamed() && given(null, "ST_USER").isPresent();

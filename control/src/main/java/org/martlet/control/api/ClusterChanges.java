@@ -1,5 +1,6 @@
 package org.martlet.control.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -50,7 +51,23 @@ public interface ClusterChanges {
       String clusterFile,
       Optional<String> builders,
       Optional<Progress> progress,
-      @JsonProperty("record") Optional<LayoutReport.Members> layout) {}
+      @JsonProperty("record") Optional<LayoutReport.Members> layout) {
+    public List<LayoutReport.Machine> members() {
+      return layout.map(LayoutReport.Members::machines).orElse(List.of());
+    }
+
+    public Machines withOnly(List<LayoutReport.Machine> some) {
+      return new Machines(
+          installation,
+          clusterFile,
+          builders,
+          progress,
+          layout.map(all -> new LayoutReport.Members(all.revision(), some, all.pending())));
+    }
+  }
+
+  /// What `martlet cluster show` prints, with `--json` and without.
+  record Shown(LayoutReport layout, String text) {}
 
   /// @param answers whether the machine does
   record Disks(boolean answers, List<Disk> disks) {}
@@ -60,10 +77,17 @@ public interface ClusterChanges {
 
   /// @param revision of the layout from which the plan was made
   /// @param obstacles why it cannot be applied now
+  /// @param text the plan as `martlet cluster apply` prints it
   @JsonPropertyOrder("plan")
-  record Proposed(@JsonUnwrapped PlanReport plan, long revision, List<String> obstacles) {}
+  record Proposed(
+      @JsonUnwrapped PlanReport plan,
+      long revision,
+      List<String> obstacles,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> text) {}
 
   Machines machines();
+
+  Shown show() throws IOException, ClusterFacts.Refused;
 
   /// The disks that a machine has now, in the rings or not.
   ///
@@ -71,7 +95,7 @@ public interface ClusterChanges {
   Disks disks(String machine);
 
   /// What `martlet cluster apply` would do, after a wish if there is one. Nothing is changed.
-  Proposed plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused;
+  Proposed plan(Optional<Wish> wish, boolean withText) throws IOException, ClusterFacts.Refused;
 
   /// Puts the wish into the record, as `martlet cluster remove` does. No data moves.
   void mark(Order order) throws IOException, ClusterFacts.Refused;

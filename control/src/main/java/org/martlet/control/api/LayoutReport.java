@@ -11,7 +11,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.control.layout.Presence;
 
@@ -53,15 +52,17 @@ public record LayoutReport(@JsonUnwrapped Members members, @JsonUnwrapped Figure
   /// @param kind `region` or `zone`
   public record Loss(String kind, String name, Failure failure) {}
 
-  /// @param policy null if it is not in the layout
+  /// @param policy empty, as the next two, if it is not in the layout
+  @JsonInclude(NON_ABSENT)
   @JsonPropertyOrder({"ring", "offer", "policy"})
   public record Erasure(
-      String ring, @JsonUnwrapped Offer offer, @JsonUnwrapped @Nullable Policy policy) {}
+      String ring,
+      @JsonUnwrapped Offer offer,
+      Optional<String> policy,
+      Optional<String> storageClass,
+      @JsonProperty("default") Optional<Boolean> isDefault) {}
 
   public record Offer(String scheme, long roomBytes, int survivesDisks, int survivesMachines) {}
-
-  public record Policy(
-      String policy, String storageClass, @JsonProperty("default") boolean isDefault) {}
 
   public record Failure(
       double withoutMajority,

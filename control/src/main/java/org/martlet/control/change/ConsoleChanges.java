@@ -28,7 +28,7 @@ import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `martlet cluster show`, `remove` and `apply` for the web console. This process takes the steps
+/// `martlet cluster show`, `remove` and `apply` for the admin API. This process takes the steps
 /// of a confirmed plan as the command would, and none after a restart.
 ///
 /// - Bound: one plan is made at a time, and a few wait. The last confirmed one is carried out.
@@ -93,12 +93,25 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   }
 
   @Override
-  public Proposed plan(Optional<Wish> wish) throws IOException, ClusterFacts.Refused {
+  public Shown show() throws IOException, ClusterFacts.Refused {
+    return inTurn(
+        () -> {
+          Overview overview = new Overview(store().withoutMajority().read());
+          return new Shown(overview.report(), overview.text());
+        });
+  }
+
+  @Override
+  public Proposed plan(Optional<Wish> wish, boolean withText)
+      throws IOException, ClusterFacts.Refused {
     return inTurn(
         () -> {
           Proposal proposal = propose(store().withoutMajority().read(), wish);
           return new Proposed(
-              proposal.plan().report(), proposal.wished().revision(), proposal.obstacles());
+              proposal.plan().report(),
+              proposal.wished().revision(),
+              proposal.obstacles(),
+              withText ? Optional.of(proposal.plan().text()) : Optional.empty());
         });
   }
 
@@ -156,7 +169,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
     }
     if (proposal.plan().forecast().lost() > 0) {
       throw new UserMistake(
-          "This would give up the last replica of some data, which only martlet cluster remove and apply do.");
+          "This would give up the last replica of some data, which only martlet cluster remove and apply do, on a machine of the cluster.");
     }
     if (store().read().revision() != order.revision()) {
       throw new UserMistake(OVERTAKEN);

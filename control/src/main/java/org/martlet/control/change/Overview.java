@@ -25,6 +25,19 @@ import org.martlet.control.operator.Words;
 /// policy.
 public record Overview(Layout layout) {
 
+  /// What `martlet cluster show` prints.
+  public String text() {
+    Sheet sheet = new Sheet().section("Machines");
+    machines(sheet);
+    sheet.section("The cluster").rows(facts());
+    List<String> pending = Pending.of(layout).lines();
+    if (!pending.isEmpty()) {
+      sheet.section("Pending, for martlet cluster apply");
+      pending.forEach(sheet::line);
+    }
+    return sheet.toString();
+  }
+
   /// Adds a table of the disks.
   public void machines(Sheet sheet) {
     List<List<String>> rows = new ArrayList<>();
@@ -197,12 +210,13 @@ public record Overview(Layout layout) {
   }
 
   private LayoutReport.Erasure erasure(LayoutRing ring) {
+    Optional<AddedPolicy> policy = policyOf(ring);
     return new LayoutReport.Erasure(
         ring.name(),
         offer(SchemeOffer.of(layout, ring)),
-        policyOf(ring)
-            .map(one -> new LayoutReport.Policy(one.name(), one.storageClass(), one.isDefault()))
-            .orElse(null));
+        policy.map(AddedPolicy::name),
+        policy.map(AddedPolicy::storageClass),
+        policy.map(AddedPolicy::isDefault));
   }
 
   private static LayoutReport.Failure failure(Outage one) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,12 +36,27 @@ class ReportsGoldenTest {
   }
 
   @Test
+  void aCommandReadsWhatAProxySends() throws IOException {
+    LayoutReport coded = new Overview(layout(2)).report();
+    var byHand =
+        new LayoutReport.Erasure(
+            "fragment-1",
+            coded.figures().erasure().getFirst().offer(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    assertThat(Json.read(Json.bytes(coded), LayoutReport.class)).isEqualTo(coded);
+    assertThat(Json.read(Json.bytes(byHand), LayoutReport.Erasure.class)).isEqualTo(byHand);
+  }
+
+  @Test
   void ofAPlan() throws IOException {
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
     PlanReport plan = Plan.of(layout(2), Map.of("object", 1_000_000_000_000L), now).report();
 
     assertThat(Json.indented(plan)).isEqualTo(Golden.text("cluster-apply-2"));
-    assertThat(Json.text(new ClusterChanges.Proposed(plan, 7, List.of("x"))))
+    assertThat(Json.text(new ClusterChanges.Proposed(plan, 7, List.of("x"), Optional.empty())))
         .isEqualTo(Json.text(plan).replaceFirst("}$", ",\"revision\":7,\"obstacles\":[\"x\"]}"));
   }
 

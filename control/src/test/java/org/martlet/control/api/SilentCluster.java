@@ -28,7 +28,12 @@ public final class SilentCluster implements ClusterFacts {
       }
 
       @Override
-      public Proposed plan(Optional<Wish> wish) {
+      public Shown show() {
+        throw none();
+      }
+
+      @Override
+      public Proposed plan(Optional<Wish> wish, boolean withText) {
         throw none();
       }
 

@@ -7,6 +7,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.change.ShowCommand;
 import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
@@ -129,6 +131,32 @@ class ClusterApiIT {
     assertThat(get("usage/accounts?limit=1").path("next").asString()).isEqualTo("AUTH_main");
     assertThat(get("usage/accounts?after=AUTH_main").findValuesAsString("account"))
         .containsExactly("AUTH_shop");
+  }
+
+  @Test
+  void jobsComeInPagesButNotThroughTheAlias() {
+    List<String> names = new ArrayList<>();
+    String after = "";
+    do {
+      JsonNode page = get("jobs?limit=3&after=" + after);
+      assertThat(page.path("jobs")).hasSizeBetween(1, 3);
+      names.addAll(page.findValuesAsString("name"));
+      after = page.path("next").asString("");
+    } while (!after.isEmpty());
+
+    JsonNode whole = json(alias(READER, "GET jobs?limit=1", ""));
+    assertThat(whole.propertyNames()).containsExactly("jobs", "missing");
+    assertThat(names)
+        .hasSizeGreaterThan(3)
+        .containsExactlyInAnyOrderElementsOf(whole.findValuesAsString("name"));
+  }
+
+  @Test
+  void theLayoutLooksTheSameThroughTheApi() {
+    String auth = "--auth=" + server.url();
+    assertThat(server.run(new ShowCommand(), auth)).isEqualTo(server.run(new ShowCommand()));
+    assertThat(server.run(new ShowCommand(), auth, "--json"))
+        .isEqualTo(server.run(new ShowCommand(), "--json"));
   }
 
   @Test

@@ -264,10 +264,11 @@ class ClusterChangesIT {
     TestMachine second = started(first.invite(root, 2));
     ConsoleChanges console = first.console();
     Optional<Wish> drop = Optional.of(new Wish(Act.DROP, second.address(), Optional.empty()));
-    assertThatThrownBy(() -> console.plan(drop)).hasMessageContaining("is not dead");
+    assertThatThrownBy(() -> console.plan(drop, false)).hasMessageContaining("is not dead");
     assertThatThrownBy(
             () ->
-                console.plan(Optional.of(new Wish(Act.DRAIN, first.address(), Optional.of("d9")))))
+                console.plan(
+                    Optional.of(new Wish(Act.DRAIN, first.address(), Optional.of("d9"))), false))
         .hasMessageContaining("has no disk d9");
     assertThatThrownBy(() -> console.disks(first.address())).hasMessageContaining("has no machine");
 
@@ -342,7 +343,7 @@ class ClusterChangesIT {
 
   private static ClusterChanges.Order seen(ConsoleChanges console, Optional<Wish> wish)
       throws Exception {
-    ClusterChanges.Proposed shown = console.plan(wish);
+    ClusterChanges.Proposed shown = console.plan(wish, false);
     return new ClusterChanges.Order(wish, shown.revision(), shown.plan().changes());
   }
 

@@ -13,10 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.martlet.cli.change.LayoutCommand;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.kv.KeyValueConfig;
@@ -286,7 +286,7 @@ public final class TestMachine implements AutoCloseable {
   /// Runs a command on this machine.
   ///
   /// @return all that it prints; a mistake is its last line
-  String run(LayoutCommand command, String... arguments) {
+  String run(Callable<Integer> command, String... arguments) {
     StringWriter text = new StringWriter();
     CommandLine line = new CommandLine(command);
     line.setOut(new PrintWriter(text)).setErr(new PrintWriter(text));
@@ -297,6 +297,8 @@ public final class TestMachine implements AutoCloseable {
       command.call();
     } catch (UserMistake e) {
       text.append("martlet: ").append(e.getMessage());
+    } catch (Exception e) {
+      throw new AssertionError(e);
     }
     return text.toString();
   }

@@ -38,4 +38,9 @@ public record Paging(@OrEmpty String after, Optional<Integer> limit) {
         ? new Slice<>(rest, Optional.empty())
         : new Slice<>(rest.subList(0, size), Optional.of(name.apply(rest.get(size - 1))));
   }
+
+  /// The same for a list that is whole, and in its own order, unless the request asks for a page.
+  public <T> Slice<T> ifAsked(List<T> all, Function<T, String> name) {
+    return equals(FIRST) ? new Slice<>(all, Optional.empty()) : of(all, name);
+  }
 }

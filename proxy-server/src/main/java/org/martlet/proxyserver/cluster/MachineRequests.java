@@ -1,9 +1,13 @@
 package org.martlet.proxyserver.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterChanges.Act;
 import org.martlet.control.api.ClusterChanges.Disks;
@@ -11,9 +15,11 @@ import org.martlet.control.api.ClusterChanges.Machines;
 import org.martlet.control.api.ClusterChanges.Order;
 import org.martlet.control.api.ClusterChanges.Proposed;
 import org.martlet.control.api.ClusterChanges.Wish;
+import org.martlet.control.api.LayoutReport;
 import org.martlet.proxyserver.admin.AdminCall;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.admin.Paging;
 import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
 import org.martlet.proxyserver.front.ApiException;
@@ -22,22 +28,30 @@ import org.martlet.proxyserver.front.RequestAudit;
 /// Machines and disks, and plans that change them. A change repeats the revision and the changes of
 /// its plan, so nothing happens that the sender has not seen.
 public record MachineRequests(ClusterChanges changes) {
-  static final Operation<None, None, Machines> MACHINES =
+  public static final Operation<Paging, None, MachinePage> MACHINES =
       Operation.read(
               "getMachines",
               "GET /cluster/machines",
               Right.OBSERVER,
-              "The cluster layout: machines, disks, pending changes, and the progress of the last one.")
-          .returns(Machines.class);
-  static final Operation<OfMachine, None, Disks> DISKS =
+              "The cluster layout: machines, disks, pending changes, and the progress of the last one. In pages if limit or after is given.")
+          .with(Paging.class)
+          .returns(MachinePage.class);
+  public static final Operation<None, None, ClusterChanges.Shown> LAYOUT =
+      Operation.read(
+              "getLayout",
+              "GET /cluster/layout",
+              Right.OBSERVER,
+              "What martlet cluster show prints: the layout, its room, and what failures would cost.")
+          .returns(ClusterChanges.Shown.class);
+  public static final Operation<OfMachine, None, DiskPage> DISKS =
       Operation.read(
               "getDisks",
               "GET /cluster/disks",
               Right.OBSERVER,
-              "The disks that a machine has now, in the rings or not.")
+              "The disks that a machine has now, in the rings or not. In pages if limit or after is given.")
           .with(OfMachine.class)
-          .returns(Disks.class);
-  static final Operation<Removal, None, Proposed> PLAN =
+          .returns(DiskPage.class);
+  public static final Operation<Removal, None, Proposed> PLAN =
       Operation.read(
               "getPlan",
               "GET /cluster/plan",
@@ -45,7 +59,7 @@ public record MachineRequests(ClusterChanges changes) {
               "What the pending changes would do, together with a removal if one is given.")
           .with(Removal.class)
           .returns(Proposed.class);
-  static final Operation<None, Confirmation, None> MARK =
+  public static final Operation<None, Confirmation, None> MARK =
       Operation.change(
               "markPlan",
               "POST /cluster/mark",
@@ -53,7 +67,7 @@ public record MachineRequests(ClusterChanges changes) {
               "cluster:Mark",
               "Stores a plan's removal as pending. No data moves.")
           .takes(Confirmation.class);
-  static final Operation<None, Confirmation, None> APPLY =
+  public static final Operation<None, Confirmation, None> APPLY =
       Operation.change(
               "applyPlan",
               "POST /cluster/apply",
@@ -62,10 +76,23 @@ public record MachineRequests(ClusterChanges changes) {
               "Begins a plan's steps, which this proxy then takes.")
           .takes(Confirmation.class);
 
-  record OfMachine(String machine) {}
+  public record OfMachine(String machine, @OrEmpty String after, Optional<Integer> limit) {}
+
+  @JsonPropertyOrder("machines")
+  public record MachinePage(
+      @JsonUnwrapped Machines machines,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> next) {}
+
+  /// @param answers whether the machine does
+  public record DiskPage(
+      boolean answers,
+      List<ClusterChanges.Disk> disks,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> next) {}
 
   /// @param disk empty for the whole machine
-  record Removal(Optional<Act> act, Optional<String> machine, Optional<String> disk) {
+  /// @param text whether the plan is to come in words, too
+  public record Removal(
+      Optional<Act> act, Optional<String> machine, Optional<String> disk, @OrEmpty boolean text) {
     private Optional<Wish> wish() {
       if (act.isEmpty() && machine.isEmpty() && disk.isEmpty()) {
         return Optional.empty();
@@ -77,7 +104,7 @@ public record MachineRequests(ClusterChanges changes) {
     }
   }
 
-  record Confirmation(
+  public record Confirmation(
       long revision,
       List<String> changes,
       Optional<Act> act,
@@ -86,11 +113,29 @@ public record MachineRequests(ClusterChanges changes) {
 
   public List<Route<?, ?, ?>> routes() {
     return List.of(
-        MACHINES.to(call -> ControlErrors.asked(changes::machines)),
-        DISKS.to(call -> ControlErrors.asked(() -> changes.disks(call.parameters().machine))),
-        PLAN.to(call -> ControlErrors.asked(() -> changes.plan(call.parameters().wish()))),
+        MACHINES.to(call -> machines(call.parameters())),
+        LAYOUT.to(call -> ControlErrors.asked(changes::show)),
+        DISKS.to(call -> disks(call.parameters())),
+        PLAN.to(
+            call ->
+                ControlErrors.asked(
+                    () -> changes.plan(call.parameters().wish(), call.parameters().text))),
         MARK.to(this::mark),
         APPLY.to(this::apply));
+  }
+
+  private MachinePage machines(Paging paging) {
+    Machines all = ControlErrors.asked(changes::machines);
+    Paging.Slice<LayoutReport.Machine> some =
+        paging.ifAsked(all.members(), LayoutReport.Machine::address);
+    return new MachinePage(all.withOnly(some.items()), some.next());
+  }
+
+  private DiskPage disks(OfMachine given) {
+    Disks all = ControlErrors.asked(() -> changes.disks(given.machine));
+    Paging.Slice<ClusterChanges.Disk> some =
+        new Paging(given.after, given.limit).ifAsked(all.disks(), ClusterChanges.Disk::name);
+    return new DiskPage(all.answers(), some.items(), some.next());
   }
 
   private None mark(AdminCall<None, Confirmation> call) throws IOException {
@@ -111,6 +156,6 @@ public record MachineRequests(ClusterChanges changes) {
     seen.disk.ifPresent(disk -> entry.detail("disk", disk));
     entry.detail("changes", Json.text(seen.changes));
     return new Order(
-        new Removal(seen.act, seen.machine, seen.disk).wish(), seen.revision, seen.changes);
+        new Removal(seen.act, seen.machine, seen.disk, false).wish(), seen.revision, seen.changes);
   }
 }
