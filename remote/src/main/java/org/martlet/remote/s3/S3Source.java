@@ -49,7 +49,7 @@ import org.martlet.remote.wire.SourceHttp;
 public final class S3Source implements Source {
   private static final Pattern MULTIPART = Pattern.compile(".+-([1-9]\\d{0,3}|10000)");
 
-  private static final Pattern UNCLEAN = Pattern.compile("//|/\\.\\.?(/|\\z)");
+  static final Pattern UNCLEAN = Pattern.compile("//|/\\.\\.?(/|\\z)");
 
   private final RemoteKind kind;
   private final Secret secret;
