@@ -18,7 +18,8 @@ import org.martlet.common.protocol.TagText;
 ///
 /// @param id 16 random hexadecimal digits
 /// @param slot its place among the bucket's settings, and among each version's registers
-/// @param targetId the [Inflow#bucketId] of a destination in a Martlet; otherwise empty
+/// @param targetId the [Inflow#bucketId] of a destination in a Martlet, or what another kind has
+///     found out about it
 /// @param revised when its rules last changed
 /// @param round counts the resyncs. Each forgets what was sent
 /// @param broken whether it sends nothing until a resync

@@ -66,6 +66,7 @@ import org.martlet.storageservice.mirror.RemotePeers;
 import org.martlet.storageservice.mirror.martlet.MartletDestination;
 import org.martlet.storageservice.mirror.martlet.Receiver;
 import org.martlet.storageservice.mirror.martlet.ReplicaStore;
+import org.martlet.storageservice.mirror.s3.S3Destination;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
 import org.martlet.storageservice.object.ObjectAccess;
@@ -276,6 +277,7 @@ public record StorageService(
   public Mirroring mirroring() {
     Map<MirrorTarget.Kind, Destination> destinations = new EnumMap<>(MirrorTarget.Kind.class);
     destinations.put(MirrorTarget.Kind.MARTLET, new MartletDestination(receiver(), peers()));
+    destinations.put(MirrorTarget.Kind.S3, new S3Destination(remotes, containers, layers));
     return new Mirroring(containers, destinations);
   }
 
