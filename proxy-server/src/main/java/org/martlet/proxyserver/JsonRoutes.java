@@ -40,6 +40,7 @@ import org.martlet.proxyserver.remote.SourceRequests;
 import org.martlet.proxyserver.swift.Gatekeeper;
 import org.martlet.proxyserver.usage.GivenNames;
 import org.martlet.storageservice.keystore.LockedBuckets;
+import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// Puts the parts of the JSON API together.
@@ -68,7 +69,12 @@ final class JsonRoutes {
     routes.addAll(new SourceRequests(services).routes());
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     routes.addAll(new TraceRequests(process.tracer()).routes());
-    routes.addAll(new RemoteRequests(services.remotes(), jobs.imports()::useOf, names).routes());
+    routes.addAll(
+        new RemoteRequests(
+                services.remotes(),
+                Remotes.Uses.either(jobs.imports()::useOf, services.mirrors()::useOf),
+                names)
+            .routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(config.s3()));

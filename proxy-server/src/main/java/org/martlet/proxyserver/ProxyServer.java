@@ -49,6 +49,7 @@ import org.martlet.proxyserver.s3.S3ByToken;
 import org.martlet.proxyserver.s3.S3Marks;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.replication.BucketReplication;
+import org.martlet.proxyserver.s3.replication.PeerRequests;
 import org.martlet.proxyserver.usage.QuotaService;
 import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.SmallObjects;
@@ -389,6 +390,7 @@ public final class ProxyServer implements AutoCloseable {
             services.names(),
             services.foreignIds(),
             new BucketReplication(services.containers(), services.mirrors(), services.remotes()),
+            new PeerRequests(services.receiver(), services.layers().heap().pool(64 << 20)),
             new Grantees(access::mayMeanAnybody),
             rules,
             cluster.eventReceivers(),

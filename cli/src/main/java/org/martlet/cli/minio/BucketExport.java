@@ -65,7 +65,8 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
   public void noteOthers() {
     for (Map.Entry<String, String> file : archive.files(name).entrySet()) {
       if (file.getKey().equals("replication.xml")) {
-        notes.accept("replication is left out: Martlet does not copy buckets to other servers");
+        notes.accept(
+            "replication is left out: add its destination with 'martlet remote add', and set the rules anew");
       } else if (!KNOWN.contains(file.getKey())) {
         notes.accept(file.getKey() + " is left out: it is not known");
       }

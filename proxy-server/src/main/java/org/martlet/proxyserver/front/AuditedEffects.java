@@ -30,7 +30,7 @@ final class AuditedEffects {
   /// @param effect one that changes something
   /// @return empty for an ordinary write
   static Optional<Kind> kindOf(Effect effect) {
-    if (effect.path().object() == null) {
+    if (effect.path().object() == null && !effect.action().replicates()) {
       return Optional.of(Kind.CHANGE);
     }
     // What the right to write includes, such as the ACL "private", is a part of the write.

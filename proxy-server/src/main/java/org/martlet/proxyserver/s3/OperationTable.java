@@ -20,6 +20,7 @@ import org.martlet.proxyserver.s3.listing.ObjectsQuery;
 import org.martlet.proxyserver.s3.listing.VersionsQuery;
 import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.operation.S3Operation;
+import org.martlet.proxyserver.s3.replication.PeerRequests;
 import org.martlet.proxyserver.s3.settings.Settings;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
 import org.martlet.remote.ReplicationKey;
@@ -51,6 +52,7 @@ final class OperationTable {
   private final Settings settings;
   private final VersioningSetting versioning;
   private final LockRequests locks;
+  private final PeerRequests peers;
 
   OperationTable(
       S3Config config,
@@ -107,6 +109,7 @@ final class OperationTable {
         new Notifications(containers, layers.versions(), services.eventReceivers());
     this.settings = new Settings(containers, config.region());
     this.versioning = new VersioningSetting(containers, layers.versions());
+    this.peers = services.peers();
     this.locks = new LockRequests(lockSetting, layers.locks());
   }
 
@@ -169,6 +172,7 @@ final class OperationTable {
       case PUT_BUCKET_NOTIFICATION_CONFIGURATION -> setNotifications(request);
       case GET_BUCKET_REPLICATION, PUT_BUCKET_REPLICATION, DELETE_BUCKET_REPLICATION ->
           set.replication(request);
+      case REPLICATE_OBJECT -> peers.answer(request.context(), request.caller(), request.bucket());
       case GET_BUCKET_LOCATION,
           GET_BUCKET_VERSIONING,
           GET_BUCKET_ACCELERATE_CONFIGURATION,

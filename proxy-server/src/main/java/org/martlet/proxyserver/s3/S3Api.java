@@ -24,6 +24,7 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.operation.S3Operation;
 import org.martlet.proxyserver.s3.replication.BucketReplication;
+import org.martlet.proxyserver.s3.replication.PeerRequests;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.Credential;
 import org.martlet.proxyserver.s3.sign.PresignedUrlFields;
@@ -87,6 +88,7 @@ public final class S3Api implements Filter.Next {
       BucketNames names,
       ForeignIds foreignIds,
       BucketReplication replication,
+      PeerRequests peers,
       Grantees grantees,
       Rule rule,
       Set<String> eventReceivers,
@@ -249,7 +251,10 @@ public final class S3Api implements Filter.Next {
   /// request of its own.
   private void checkRules(S3Request request, Optional<ObjectPath> about)
       throws InterruptedException {
-    if (request.operation() != S3Operation.DELETE_OBJECTS) {
+    if (request.operation() == S3Operation.REPLICATE_OBJECT) {
+      // It counts as the write of an object, whose name only the receiver learns.
+      rules.check("PUT", S3Request.object(request.bucket(), "replica"));
+    } else if (request.operation() != S3Operation.DELETE_OBJECTS) {
       rules.check(request.context().method(), about.orElse(ObjectPath.account(request.account())));
     }
   }

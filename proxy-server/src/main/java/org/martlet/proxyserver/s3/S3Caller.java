@@ -80,6 +80,11 @@ final class S3Caller extends RequestCaller {
         || verdict.rule() == Verdict.Rule.POLICIES_UNUSABLE) {
       return new S3Exception(ErrorCode.ACCESS_DENIED, "Access Denied: " + verdict.text() + ".");
     }
+    if (action.replicates()) {
+      return new S3Exception(
+          ErrorCode.ACCESS_DENIED,
+          "Access Denied: replication takes an operator's key, or a member of .replicator whom a policy allows s3:ReplicateObject for the bucket and its objects.");
+    }
     // The operation's own action is no news, and the usual message is the one that programs know.
     return action == asking.operation().action()
         ? new S3Exception(ErrorCode.ACCESS_DENIED)

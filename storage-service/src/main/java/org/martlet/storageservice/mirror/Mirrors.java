@@ -88,6 +88,26 @@ public final class Mirrors {
     return index.list("", after, limit).stream().map(Listed::parse).toList();
   }
 
+  /// One of the mirrors that need a remote, for a message.
+  public Optional<String> useOf(String remote) throws InterruptedException {
+    for (List<Listed> page = list("", 1000);
+        !page.isEmpty();
+        page = list(page.getLast().name(), 1000)) {
+      for (Listed entry : page) {
+        if (find(entry.bucket, entry.id)
+            .map(Mirror::target)
+            .filter(
+                target ->
+                    target.kind() != MirrorTarget.Kind.SWIFT && target.remote().equals(remote))
+            .isPresent()) {
+          return Optional.of(
+              "the replication of " + entry.bucket.account() + "/" + entry.bucket.container());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   /// Removes the entry of a mirror that has ended.
   public void forget(Listed entry) throws InterruptedException {
     index.delete(entry.name());

@@ -72,6 +72,13 @@ public final class Remotes {
   public interface Uses {
     /// One of them for a message, such as `the import of AUTH_test/photos`.
     Optional<String> of(String remote) throws InterruptedException;
+
+    static Uses either(Uses first, Uses second) {
+      return remote -> {
+        Optional<String> use = first.of(remote);
+        return use.isPresent() ? use : second.of(remote);
+      };
+    }
   }
 
   public Remotes(

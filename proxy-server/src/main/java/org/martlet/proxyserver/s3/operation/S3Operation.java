@@ -20,6 +20,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.remote.s3.PeerRequest;
 import org.martlet.storageservice.policy.Action;
 
 /// The operations of the S3 API, by Amazon's names.
@@ -125,7 +126,9 @@ public enum S3Operation {
   GET_BUCKET_REPLICATION(GET, BUCKET, "replication", Action.GET_REPLICATION_CONFIGURATION),
   PUT_BUCKET_REPLICATION(
       PUT, BUCKET, "replication", Action.PUT_REPLICATION_CONFIGURATION, DOCUMENT),
-  DELETE_BUCKET_REPLICATION(DELETE, BUCKET, "replication", Action.PUT_REPLICATION_CONFIGURATION);
+  DELETE_BUCKET_REPLICATION(DELETE, BUCKET, "replication", Action.PUT_REPLICATION_CONFIGURATION),
+  /// Martlet's own, see [PeerRequest].
+  REPLICATE_OBJECT(POST, BUCKET, PeerRequest.SUBRESOURCE, Action.REPLICATE_OBJECT);
 
   /// The methods of HTTP that operations have.
   public enum Method {

@@ -57,7 +57,11 @@ final class Subresource {
             && !headers.contains("amz-sdk-invocation-id");
     Set<String> found = new TreeSet<>();
     for (String name : query.names()) {
-      if (KNOWN.contains(name)) {
+      // Elsewhere, clients may always have used the name of Martlet's own one as a mark.
+      boolean isMark =
+          name.equals(S3Operation.REPLICATE_OBJECT.subresource())
+              && !(method.equals("POST") && query.getOr(name, "").isEmpty());
+      if (KNOWN.contains(name) && !isMark) {
         found.add(name);
       } else if (!mayBeOfPage && !isParameter(name) && query.getOr(name, "").isEmpty()) {
         throw new S3Exception(
