@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.ReadAffinity;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.model.ByteSize;
 import org.martlet.proxyserver.auth.GroupNames;
@@ -180,13 +181,14 @@ public record ProxyServerConfig(
     Duration node = table.duration("node_timeout", defaults.nodeTimeout());
     Duration postQuorum = table.duration("post_quorum_timeout", defaults.postQuorumTimeout());
     return new BackendConfig(
-        connect,
-        node,
-        postQuorum,
-        table.integer("error_suppression_limit", defaults.errorLimit(), 1, 1_000_000),
-        table.duration("error_suppression_interval", defaults.errorInterval()),
-        table.choice("write_quorum", defaults.writeQuorum()),
-        table.integer("nodes_per_replica", defaults.nodesPerReplica(), 1, 100));
+            connect,
+            node,
+            postQuorum,
+            table.integer("error_suppression_limit", defaults.errorLimit(), 1, 1_000_000),
+            table.duration("error_suppression_interval", defaults.errorInterval()),
+            table.choice("write_quorum", defaults.writeQuorum()),
+            table.integer("nodes_per_replica", defaults.nodesPerReplica(), 1, 100))
+        .with(ReadAffinity.parse(table.text("read_affinity", "")));
   }
 
   private static ObjectConfig objects(ConfigTable table) {

@@ -75,9 +75,12 @@ final class AllAnswers {
     Duration grace = patience.grace.apply(Duration.ofNanos(client.clock().nanos() - began));
     if (enough.getAsBoolean() && grace.isPositive()) {
       await(() -> haveAnswered(awaited), grace);
+      long waited = client.clock().nanos() - began;
       asked.forEach(
           (node, answer) -> {
-            if (awaited.contains(node) && !answer.isDone()) {
+            if (awaited.contains(node)
+                && !answer.isDone()
+                && waited >= client.distances().allowance(node)) {
               client.overdue(node, answer);
             }
           });

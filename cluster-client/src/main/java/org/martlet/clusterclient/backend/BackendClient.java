@@ -37,6 +37,8 @@ public final class BackendClient {
   private final Attendance attendance = new Attendance();
   private final ContestedNames contested;
   private final ObjectGets gets;
+  private final Topology topology;
+  private final Distances distances;
 
   public BackendClient(
       HttpClient http,
@@ -44,6 +46,18 @@ public final class BackendClient {
       ErrorLimiter limiter,
       BackendConfig config,
       WaitClock clock) {
+    this(http, signature, limiter, config, clock, Topology.UNKNOWN);
+  }
+
+  BackendClient(
+      HttpClient http,
+      BackendSignature signature,
+      ErrorLimiter limiter,
+      BackendConfig config,
+      WaitClock clock,
+      Topology topology) {
+    this.topology = topology;
+    this.distances = new Distances(topology, config.readAffinity());
     this.http = http;
     this.clock = clock;
     this.contested = new ContestedNames(clock);
@@ -62,6 +76,14 @@ public final class BackendClient {
 
   BackendConfig config() {
     return config;
+  }
+
+  Topology topology() {
+    return topology;
+  }
+
+  Distances distances() {
+    return distances;
   }
 
   WaitClock clock() {
@@ -87,7 +109,21 @@ public final class BackendClient {
     } else {
       call = gets.send(node, request.path(), message);
     }
+    if (request.method().equals("HEAD") && distances.isFar(node.device())) {
+      measure(node, call);
+    }
     return counted(node, bodyBytes, call);
+  }
+
+  private void measure(BackendNode node, HttpClient.Call call) {
+    long since = clock.nanos();
+    Listening.to(
+        call.response(),
+        (response, problem) -> {
+          if (response != null) {
+            distances.took(node.device(), clock.nanos() - since);
+          }
+        });
   }
 
   /// Sends the head. The body waits for the device's consent.

@@ -22,7 +22,8 @@ public record BackendConfig(
     Duration errorInterval,
     WriteQuorum writeQuorum,
     int nodesPerReplica,
-    Duration leastGrace) {
+    Duration leastGrace,
+    ReadAffinity readAffinity) {
 
   public BackendConfig(
       Duration connectTimeout,
@@ -40,7 +41,8 @@ public record BackendConfig(
         errorInterval,
         writeQuorum,
         nodesPerReplica,
-        postQuorumTimeout.dividedBy(16));
+        postQuorumTimeout.dividedBy(16),
+        ReadAffinity.NONE);
   }
 
   public BackendConfig {
@@ -80,7 +82,8 @@ public record BackendConfig(
         errorInterval,
         writeQuorum,
         nodesPerReplica,
-        leastGrace);
+        leastGrace,
+        readAffinity);
   }
 
   public BackendConfig withGrace(Duration least) {
@@ -92,7 +95,21 @@ public record BackendConfig(
         errorInterval,
         writeQuorum,
         nodesPerReplica,
-        least);
+        least,
+        readAffinity);
+  }
+
+  public BackendConfig with(ReadAffinity affinity) {
+    return new BackendConfig(
+        connectTimeout,
+        nodeTimeout,
+        postQuorumTimeout,
+        errorLimit,
+        errorInterval,
+        writeQuorum,
+        nodesPerReplica,
+        leastGrace,
+        affinity);
   }
 
   public static BackendConfig defaults() {

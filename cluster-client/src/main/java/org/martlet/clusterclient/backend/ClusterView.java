@@ -24,15 +24,16 @@ public record ClusterView(
     PathHasher hasher,
     BackendSignature signature,
     Duration reclaimAge,
-    ErasureTimes erasureTimes) {
-  /// With the default times for erasure coding.
+    ErasureTimes erasureTimes,
+    Topology topology) {
+  /// With the default times for erasure coding, and in no known place.
   public ClusterView(
       ClusterRings rings,
       StoragePolicies policies,
       PathHasher hasher,
       BackendSignature signature,
       Duration reclaimAge) {
-    this(rings, policies, hasher, signature, reclaimAge, ErasureTimes.DEFAULT);
+    this(rings, policies, hasher, signature, reclaimAge, ErasureTimes.DEFAULT, Topology.UNKNOWN);
   }
 
   /// Makes a client that waits in real time.
@@ -47,7 +48,7 @@ public record ClusterView(
     return new StorageCluster(
         rings,
         hasher,
-        new BackendClient(http, signature, limiter, config, WaitClock.system()),
+        new BackendClient(http, signature, limiter, config, WaitClock.system(), topology),
         new WithoutMajority(policies, clock),
         new ReadOrder(Ticker.systemTicker(), ThreadLocalRandom::current),
         missed,

@@ -222,10 +222,20 @@ final class Conversation {
     alarm.in(client.config().grace(stepAge()));
   }
 
+  /// The same before a body. A far device that missed its beginning would get it only by repair.
+  void beginGraceForConsent() {
+    long farthest =
+        running.values().stream()
+            .mapToLong(one -> client.distances().allowance(one.node))
+            .max()
+            .orElse(0);
+    alarm.in(client.config().grace(stepAge()).plusNanos(farthest));
+  }
+
   /// Notes that the device of a slot has let the grace pass, so that no other change waits for it.
   void late(int slot) {
     Running one = running.get(slot);
-    if (one != null) {
+    if (one != null && stepAge().toNanos() >= client.distances().allowance(one.node)) {
       client.overdue(one.node, one.call.response());
     }
   }

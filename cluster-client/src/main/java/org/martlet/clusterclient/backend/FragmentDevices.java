@@ -62,6 +62,14 @@ public final class FragmentDevices {
     return client.config();
   }
 
+  public Topology topology() {
+    return client.topology();
+  }
+
+  public Distances distances() {
+    return client.distances();
+  }
+
   public boolean hasTwoMachines() {
     return StorageCluster.hasTwoServers(ring.current());
   }

@@ -78,6 +78,10 @@ final class MajorityRead {
   private final boolean mayGoOnWithout;
 
   private long slowAt;
+
+  /// For the farthest device that was asked.
+  private long allowanceNanos;
+
   private boolean hasSlow;
   private OptionalLong patientUntil = OptionalLong.empty();
   private @Nullable CompletableFuture<Levelled> copying;
@@ -120,10 +124,15 @@ final class MajorityRead {
         last.add(key);
       }
     }
-    order.preferLocal(punctual, client::isLocal);
+    order.preferNear(punctual, client);
     List<String> best = new ArrayList<>(Lists.transform(punctual, BackendNode::key));
     best.addAll(last);
-    this.agreement = new Agreement(query.placement().electorate(), best, Set.copyOf(last));
+    this.agreement =
+        new Agreement(
+            query.placement().electorate(),
+            best,
+            Set.copyOf(last),
+            key -> client.distances().rank(member(key).device()));
   }
 
   /// Asks a doubtful device on the side when it has its turn, to learn that it is back.
@@ -206,7 +215,8 @@ final class MajorityRead {
       hasSlow = false;
       query.hedging().count();
     }
-    slowAt = inquiry.after(query.hedging().delay());
+    allowanceNanos = Math.max(allowanceNanos, client.distances().allowance(member(ask.device())));
+    slowAt = inquiry.after(query.hedging().delay()) + allowanceNanos;
     inquiry.send(member(ask.device()), ask.inFull() ? query.request() : query.request().forState());
   }
 
@@ -236,7 +246,9 @@ final class MajorityRead {
         case Inquiry.Failed failed -> agreement.failed(failed.number());
         case Inquiry.Shown shown -> {
           agreement.answered(shown.number(), shown.standing(), shown.state());
-          query.hedging().observe(shown.nanos());
+          query
+              .hedging()
+              .observe(shown.nanos() - client.distances().roundTrip(shown.node().device()));
         }
       }
     }

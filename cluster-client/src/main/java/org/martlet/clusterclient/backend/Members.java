@@ -41,7 +41,7 @@ public final class Members {
     List<BackendNode> nodes = new ArrayList<>();
     List<BackendNode> last = new ArrayList<>();
     all.forEach(node -> (isPunctual(node) ? nodes : last).add(node));
-    order.preferLocal(nodes, client::isLocal);
+    order.preferNear(nodes, client);
     nodes.addAll(last);
     return nodes;
   }
@@ -49,6 +49,10 @@ public final class Members {
   /// Whether it is worth asking a device that is not needed.
   public boolean isPunctual(BackendNode node) {
     return client.isPunctual(node);
+  }
+
+  public Distances distances() {
+    return client.distances();
   }
 
   /// Notes that a device is late. Others ask it last until this request ends.

@@ -87,9 +87,9 @@ public final class NodeIterator {
 
   /// Primaries in the order given, then old primaries, then handoffs, then old handoffs.
   static NodeIterator forRead(
-      Placement placement, ErrorLimiter limiter, int nodesPerReplica, ReadOrder order) {
+      Placement placement, ErrorLimiter limiter, int nodesPerReplica, List<RingDevice> primaries) {
     NodeIterator nodes = new NodeIterator(limiter);
-    nodes.addAll(order.of(placement.primaries()), placement.partition(), false);
+    nodes.addAll(primaries, placement.partition(), false);
     for (Ring old : placement.previous()) {
       PartitionId partition = old.partition(placement.hash());
       nodes.addAll(old.primaries(partition), partition, true);

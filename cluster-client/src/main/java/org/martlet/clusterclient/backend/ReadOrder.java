@@ -113,14 +113,27 @@ public final class ReadOrder {
     return expected.stream().map(Expected::thing).toList();
   }
 
-  /// Moves a device of this process to the front, unless it is much slower than the best. Its bytes
-  /// then pass no socket. If all clients use one machine, its disks become slow, and others help.
+  /// Sorts by [Distances#rank]. Within the first rank, a device of this process goes to the front,
+  /// or else one of its zone, unless it is much slower than the best: if all clients use one
+  /// machine, its disks become slow, and others help.
   ///
-  /// @param ordered best first
-  void preferLocal(List<BackendNode> ordered, Predicate<BackendNode> isLocal) {
-    int local = Iterables.indexOf(ordered, isLocal::test);
-    if (local > 0 && keepsUp(ordered.get(local).device(), ordered.getFirst().device())) {
-      ordered.addFirst(ordered.remove(local));
+  /// @param ordered fastest first
+  void preferNear(List<BackendNode> ordered, BackendClient client) {
+    Distances distances = client.distances();
+    ordered.sort(Comparator.comparingInt(node -> distances.rank(node.device())));
+    prefer(ordered, distances, node -> distances.isInZone(node.device()));
+    prefer(ordered, distances, client::isLocal);
+  }
+
+  private void prefer(
+      List<BackendNode> ordered, Distances distances, Predicate<BackendNode> isNear) {
+    int index = Iterables.indexOf(ordered, isNear::test);
+    if (index > 0) {
+      RingDevice near = ordered.get(index).device();
+      RingDevice best = ordered.getFirst().device();
+      if (distances.rank(near) == distances.rank(best) && keepsUp(near, best)) {
+        ordered.addFirst(ordered.remove(index));
+      }
     }
   }
 

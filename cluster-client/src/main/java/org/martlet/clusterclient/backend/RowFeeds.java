@@ -6,7 +6,8 @@ import java.util.function.BiPredicate;
 import org.martlet.common.ring.RingDevice;
 
 /// Which replica of the container each replica of an object sends its row to. A row for the same
-/// device needs no sync of its own, and one for the same machine no network.
+/// device needs no sync of its own, and one for the same machine no network. Others stay in their
+/// region.
 ///
 /// - Invariant: it is a permutation, so each replica of the container still gets the row once.
 final class RowFeeds {
@@ -31,6 +32,11 @@ final class RowFeeds {
         sameMachine.and(
             (from, to) -> objects.get(from).device().equals(listings.get(to).device())));
     pair(feeds, isFed, sameMachine);
+    pair(
+        feeds,
+        isFed,
+        (from, to) ->
+            to < listings.size() && objects.get(from).region() == listings.get(to).region());
     pair(feeds, isFed, (from, to) -> true);
     return new RowFeeds(feeds);
   }

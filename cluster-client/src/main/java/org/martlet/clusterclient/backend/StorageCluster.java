@@ -2,6 +2,7 @@ package org.martlet.clusterclient.backend;
 
 import com.google.common.primitives.Ints;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,7 +200,11 @@ public final class StorageCluster {
 
   /// The devices for a read, best first.
   public NodeIterator nodesForRead(Placement placement) {
-    return NodeIterator.forRead(placement, client.limiter(), config.nodesPerReplica(), order);
+    List<RingDevice> primaries =
+        order.of(placement.primaries()).stream()
+            .sorted(Comparator.comparingInt(client.distances()::rank))
+            .toList();
+    return NodeIterator.forRead(placement, client.limiter(), config.nodesPerReplica(), primaries);
   }
 
   /// Changes an account or a container (PUT, POST, DELETE) on all its servers.

@@ -277,7 +277,13 @@ public final class UploadFanout implements AutoCloseable {
           talk.repeat(repeat.above());
           start();
         }
-        case Effect.Grace asked -> talk.beginGrace();
+        case Effect.Grace asked -> {
+          if (opened.isDone()) {
+            talk.beginGrace();
+          } else {
+            talk.beginGraceForConsent();
+          }
+        }
         case UploadEffect.Begin begin -> begin(begin.slots());
         case UploadEffect.Join join -> proceed(join.slot());
         case UploadEffect.Await late -> await(late.slot());

@@ -129,9 +129,10 @@ final class FragmentFanout {
           case LATE -> MOMENT;
           case AWAY -> 0;
         };
+    long allowance = isAway(node) ? 0 : devices.distances().allowance(node);
     ReplicaBody queue = new ReplicaBody(limits.queue(), wake::release);
     HttpClient.Upload call = devices.open(node, to -> put.of(to, holder.slot(), queue));
-    FragmentSink sink = new FragmentSink(holder, queue, call, clock.nanos() + patience);
+    FragmentSink sink = new FragmentSink(holder, queue, call, clock.nanos() + patience + allowance);
     sinks.add(sink);
     sink.listen(
         () -> {

@@ -53,6 +53,9 @@ public final class FragmentUpload implements AutoCloseable {
 
   /// Each fragment on its primary, by the ring at the beginning.
   private final List<Holder> homes;
+  /// Required only with `fragments_survive_zones`; otherwise it is worth a short wait.
+  private final FragmentQuorum acrossZones;
+
   private final BodyId id;
   private StripeEncoder encoder;
 
@@ -80,6 +83,11 @@ public final class FragmentUpload implements AutoCloseable {
         IntStream.range(0, scheme.fragments())
             .mapToObj(slot -> new Holder(slot, primaries.get(slot)))
             .toList();
+    this.acrossZones =
+        FragmentQuorum.of(
+            scheme,
+            devices.hasTwoMachines(),
+            homes.stream().map(home -> home.node().device()).toList());
     this.id = BodyId.create(writer.clock().instant(), writer.random());
     this.encoder = new StripeEncoder(scheme, writer.tools());
     this.length = body.length();
@@ -102,7 +110,7 @@ public final class FragmentUpload implements AutoCloseable {
     fanout =
         new FragmentFanout(
             devices,
-            new FragmentQuorum(scheme, devices.hasTwoMachines()),
+            devices.topology().fragmentsSurviveZones() ? acrossZones : acrossZones.ofMachines(),
             limits,
             (to, slot, bytes) ->
                 to.putStreamed(body.owner(), id, index(slot), fragmentLength(), bytes));
@@ -176,7 +184,11 @@ public final class FragmentUpload implements AutoCloseable {
     long endedAt = devices.clock().nanos();
     isDurable = fanout.end(FragmentRequests.trailers(coded), this::isWhereReadsLook);
     long now = devices.clock().nanos();
-    graceEnd = now + devices.config().grace(Duration.ofNanos(now - endedAt)).toNanos();
+    Duration grace =
+        acrossZones.holds(fanout.plan().stored())
+            ? devices.config().grace(Duration.ofNanos(now - endedAt))
+            : devices.config().patience();
+    graceEnd = now + grace.toNanos();
   }
 
   /// An upload can outlast changes of the ring. Its devices then hand their fragments over, but

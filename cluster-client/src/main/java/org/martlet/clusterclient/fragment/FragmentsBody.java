@@ -42,6 +42,10 @@ public final class FragmentsBody implements Body {
   private final Hold hold;
   private final ReadMemory memory;
   private final boolean isWhole;
+
+  /// For the farthest of its primaries.
+  private final long allowanceNanos;
+
   private final SerialEvents events = new SerialEvents();
   private final Queue<ReadChunk> ready = new ArrayDeque<>();
 
@@ -77,6 +81,11 @@ public final class FragmentsBody implements Body {
     this.range = range;
     this.position = range.start();
     this.isWhole = range.length() == read.body().size();
+    this.allowanceNanos =
+        read.devices().primaries().stream()
+            .mapToLong(read.devices().distances()::allowance)
+            .max()
+            .orElse(0);
     this.hold = new Hold(read);
     this.gatherer = new StripeGatherer(read, this::event);
   }
@@ -272,7 +281,7 @@ public final class FragmentsBody implements Body {
     BackendConfig config = read.devices().config();
     Duration longWait =
         devices > read.body().scheme().parity() ? config.patience() : config.postQuorumTimeout();
-    return waited >= read.hedging().delay().toNanos()
+    return waited >= read.hedging().delay().toNanos() + allowanceNanos
         && (read.hedging().takeBudget() || waited >= longWait.toNanos());
   }
 

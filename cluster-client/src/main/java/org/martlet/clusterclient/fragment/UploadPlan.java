@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.fragment.FragmentQuorum.Holder;
+import org.martlet.common.ring.FailureDomain;
 
 /// What the states of an upload's devices mean at one moment.
 record UploadPlan(FragmentQuorum quorum, List<Device> devices) {
@@ -98,11 +99,17 @@ record UploadPlan(FragmentQuorum quorum, List<Device> devices) {
         .findFirst();
   }
 
-  /// One of these devices that was not asked yet. Prefers the machine with the fewest fragments.
+  /// One of these devices that was not asked yet. Prefers what helps the quorum, and then the
+  /// machine, region and zone with the fewest fragments.
   Optional<Holder> handoff(int slot, List<BackendNode> nodes, Predicate<BackendNode> isAway) {
     return nodes.stream()
         .filter(node -> holders(any -> true).noneMatch(one -> one.isOn(node)))
-        .min(Comparator.comparing(isAway::test).thenComparingLong(this::machineLoad))
+        .min(
+            Comparator.comparing(isAway::test)
+                .thenComparingInt(node -> lackWith(new Holder(slot, node)))
+                .thenComparingLong(this::machineLoad)
+                .thenComparingLong(node -> load(FailureDomain.REGION, node))
+                .thenComparingLong(node -> load(FailureDomain.ZONE, node)))
         .map(node -> new Holder(slot, node));
   }
 
@@ -134,7 +141,11 @@ record UploadPlan(FragmentQuorum quorum, List<Device> devices) {
   }
 
   private long machineLoad(BackendNode node) {
-    return hopeful().filter(holder -> holder.machine().equals(node.device().ip())).count();
+    return load(FailureDomain.MACHINE, node);
+  }
+
+  private long load(FailureDomain kind, BackendNode node) {
+    return hopeful().filter(holder -> kind.isShared(holder.node().device(), node.device())).count();
   }
 
   private boolean has(State state) {

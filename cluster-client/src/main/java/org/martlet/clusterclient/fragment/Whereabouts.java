@@ -2,11 +2,13 @@ package org.martlet.clusterclient.fragment;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.fragment.SourceChoice.Prospect;
@@ -34,6 +36,9 @@ final class Whereabouts {
   private Set<BackendNode> unanswered = new HashSet<>();
   private long searchEnd;
 
+  /// The number of the primary at which a read of a whole copy begins.
+  private final int firstCopy;
+
   Whereabouts(BodyRead read, Executor events) {
     this.read = read;
     this.events = events;
@@ -41,6 +46,7 @@ final class Whereabouts {
     Scheme scheme = read.body().scheme();
     int slots = scheme.isCopies() ? primaries.size() : scheme.fragments();
     Stream.generate(() -> new ArrayDeque<Place>(2)).limit(slots).forEach(places::add);
+    this.firstCopy = scheme.isCopies() ? nearest(read, primaries) : 0;
     long now = read.now();
     for (int i = 0; i < Math.min(slots, primaries.size()); i++) {
       BackendNode node = primaries.get(i);
@@ -48,11 +54,18 @@ final class Whereabouts {
     }
   }
 
-  /// Whole copies begin at a device that depends on the body, which spreads the load.
+  /// Among equals it depends on the body, which spreads the load.
+  private static int nearest(BodyRead read, List<BackendNode> primaries) {
+    return IntStream.range(0, primaries.size())
+        .mapToObj(i -> Math.floorMod((long) i - read.body().crc32c(), primaries.size()))
+        .min(
+            Comparator.comparingInt(
+                i -> read.devices().distances().rank(primaries.get(i).device())))
+        .orElse(0);
+  }
+
   private int slot(int index, int device) {
-    return read.body().scheme().isCopies()
-        ? Math.floorMod((long) read.body().crc32c() + device, slots())
-        : index;
+    return read.body().scheme().isCopies() ? Math.floorMod(device - firstCopy, slots()) : index;
   }
 
   int slots() {

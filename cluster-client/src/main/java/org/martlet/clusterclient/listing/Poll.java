@@ -80,7 +80,7 @@ final class Poll implements AutoCloseable {
       boolean isFirst = fastest < 0;
       long due =
           since + (isFirst ? hedging.delay().toNanos() : Math.max(grace(), (since - began) / 2));
-      if (await(due - now())) {
+      if (await(due + allowance() - now())) {
         since = isFirst ? now() : since;
       } else {
         noteLate();
@@ -109,6 +109,15 @@ final class Poll implements AutoCloseable {
 
   private long grace() {
     return fastest + SLACK_NANOS;
+  }
+
+  /// A far device is not late for being far.
+  private long allowance() {
+    return pending.stream()
+        .filter(call -> !late.contains(call.node))
+        .mapToLong(call -> members.distances().allowance(call.node))
+        .max()
+        .orElse(0);
   }
 
   private void askEnough() {
@@ -190,7 +199,7 @@ final class Poll implements AutoCloseable {
         askForHead(node, question);
       }
     }
-    long due = now() + grace() + (now() - began);
+    long due = now() + grace() + (now() - began) + allowance();
     while (!isConfirmed(first) && pending.stream().anyMatch(call -> !late.contains(call.node))) {
       if (!await(due - now())) {
         pending.forEach(call -> members.overdue(call.node, call.answer));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.ShownState;
@@ -94,6 +95,7 @@ public final class Agreement {
   private final Electorate electorate;
   private final List<String> members;
   private final Set<String> doubtful;
+  private final ToIntFunction<String> distance;
   private final List<Request> requests = new ArrayList<>(4);
   private final Set<String> left = new HashSet<>();
   private int look;
@@ -103,18 +105,31 @@ public final class Agreement {
   /// @param members the devices of the electorate, best first
   /// @param doubtful those that are known to fail or be silent: they count as slow from the start,
   ///     and are asked only if the others are too few
-  public Agreement(Electorate electorate, List<String> members, Set<String> doubtful) {
+  /// @param distance of equal responses, that of the nearest device is used
+  public Agreement(
+      Electorate electorate,
+      List<String> members,
+      Set<String> doubtful,
+      ToIntFunction<String> distance) {
+    this.distance = distance;
     this.electorate = electorate;
     this.members = members;
     this.doubtful = doubtful;
   }
 
   public Step next() {
+    int usable = -1;
     for (int number = requests.size() - 1; number >= 0; number--) {
       @Nullable ShownState state = requests.get(number).state;
-      if (state != null && mayBeUsed(number) && hasMajority(state)) {
-        return new Use(number);
+      if (state != null
+          && mayBeUsed(number)
+          && (usable < 0 || distanceOf(number) < distanceOf(usable))
+          && hasMajority(state)) {
+        usable = number;
       }
+    }
+    if (usable >= 0) {
+      return new Use(usable);
     }
     if (!mayAgree()) {
       Optional<String> further = further();
@@ -133,6 +148,10 @@ public final class Agreement {
     return areHeard(one -> isOfThisLook(one) || one.isRunning())
         ? new AwaitSlow()
         : new NoMajority();
+  }
+
+  private int distanceOf(int request) {
+    return distance.applyAsInt(requests.get(request).device);
   }
 
   private boolean hasMajority(ShownState state) {

@@ -86,7 +86,10 @@ class NodeIteratorTest {
     Set<String> read =
         all(
             NodeIterator.forRead(
-                Placement.of(rings, hash), limiting(some(random)), PER_REPLICA, order));
+                Placement.of(rings, hash),
+                limiting(some(random)),
+                PER_REPLICA,
+                order.of(Placement.of(rings, hash).primaries())));
     assertThat(read).containsAll(written);
     assertThat(read).hasSizeLessThanOrEqualTo(REPLICAS * PER_REPLICA * (changes ? 2 : 1));
   }

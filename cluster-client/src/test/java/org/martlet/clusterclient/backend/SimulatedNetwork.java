@@ -87,10 +87,21 @@ public final class SimulatedNetwork {
       RingHolder rings,
       InstantSource clock,
       MissedCopies missed) {
+    return cluster(transport, time, random, rings, clock, missed, Topology.UNKNOWN);
+  }
+
+  public static StorageCluster cluster(
+      HttpClient transport,
+      Timeline time,
+      Random random,
+      RingHolder rings,
+      InstantSource clock,
+      MissedCopies missed,
+      Topology topology) {
     BackendConfig config = BackendConfig.defaults();
     ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
     return RegisterDevices.cluster(
-        new BackendClient(transport, BackendSignature.none(clock), limiter, config, time),
+        new BackendClient(transport, BackendSignature.none(clock), limiter, config, time, topology),
         rings,
         new WithoutMajority(StoragePolicies.single(Consistency.STRONG), clock),
         new ReadOrder(time, () -> random),

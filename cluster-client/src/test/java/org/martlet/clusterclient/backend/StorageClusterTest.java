@@ -3,10 +3,8 @@ package org.martlet.clusterclient.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.base.Ticker;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -163,9 +161,7 @@ class StorageClusterTest {
     moving.replace(movedRing());
     Placement moved = Placement.of(moving, placement.hash());
 
-    NodeIterator nodes =
-        NodeIterator.forRead(
-            moved, fake.limiter, 2, new ReadOrder(Ticker.systemTicker(), () -> new Random(1)));
+    NodeIterator nodes = NodeIterator.forRead(moved, fake.limiter, 2, moved.primaries());
 
     List<String> first = moved.primaries().stream().map(RingDevice::device).toList();
     List<String> old = placement.primaries().stream().map(RingDevice::device).toList();

@@ -29,6 +29,7 @@ import org.martlet.clusterclient.backend.FakeExchange;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.SimulatedNetwork;
 import org.martlet.clusterclient.backend.Timeline;
+import org.martlet.clusterclient.backend.Topology;
 import org.martlet.clusterclient.backend.UploadFanout.UploadLimits;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.erasure.Scheme;
@@ -55,13 +56,14 @@ import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.ring.FailureDomain;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 
 /// Devices for fragments in simulated time, with a writer and a reader. Device i is the primary of
 /// fragment i; the others are handoffs.
-final class SimulatedDevices implements HttpClient {
+final class SimulatedDevices implements HttpClient, Topology {
   static final ObjectPath OWNER = ObjectPath.object("a", "c", "o");
   private static final Duration LATENCY = Duration.ofMillis(1);
   private static final Duration TIMEOUT = BackendConfig.defaults().nodeTimeout();
@@ -128,6 +130,8 @@ final class SimulatedDevices implements HttpClient {
   int buffers;
   boolean hasMemory = true;
   boolean areLocal = true;
+  boolean isStrict;
+  Optional<RingDevice> here = Optional.empty();
 
   /// What the proxy needs to send the head of an upload, and a device to consent to it.
   Duration sending = Duration.ZERO;
@@ -147,7 +151,8 @@ final class SimulatedDevices implements HttpClient {
     rings = new RingHolder(ring(0));
     InstantSource clock = () -> Instant.EPOCH.plusNanos(time.nanos());
     var cluster =
-        SimulatedNetwork.cluster(this, time, random, rings, clock, (witness, policy, hash) -> {});
+        SimulatedNetwork.cluster(
+            this, time, random, rings, clock, (witness, policy, hash) -> {}, this);
     var tools = new FragmentTools(Codecs.scalar(), new Buffers(), ErasureTimes.DEFAULT, counts);
     writer = new FragmentWriter(cluster, tools, clock, random);
     reader =
@@ -181,6 +186,35 @@ final class SimulatedDevices implements HttpClient {
       Arrays.setAll(rows[row], partition -> Math.floorMod(partition + shift, all.size()));
     }
     return Ring.of(5, devices, rows, first + 1);
+  }
+
+  /// Device i gets into zone or region i mod 3.
+  void divideInto(FailureDomain kind) {
+    rings.replace(
+        rings
+            .current()
+            .with(
+                one -> {
+                  int third = one.id().value() % 3;
+                  return RingDevice.of(
+                      one.id(),
+                      kind == FailureDomain.REGION ? third : 1,
+                      kind == FailureDomain.ZONE ? third : one.id().value(),
+                      one.ip(),
+                      one.port(),
+                      one.device(),
+                      1);
+                }));
+  }
+
+  @Override
+  public Optional<RingDevice> here() {
+    return here;
+  }
+
+  @Override
+  public boolean fragmentsSurviveZones() {
+    return isStrict;
   }
 
   Device get(int device) {

@@ -22,7 +22,7 @@ class AgreementTest {
   private static final List<String> ABC = List.of("a", "b", "c");
   private static final Electorate THREE = new Electorate(List.of(Set.copyOf(ABC)));
 
-  private Agreement agreement = new Agreement(THREE, ABC, Set.of());
+  private Agreement agreement = new Agreement(THREE, ABC, Set.of(), device -> 0);
 
   @Test
   void aHealthyReadAsksOneForTheObjectAndOneForItsState() {
@@ -34,8 +34,20 @@ class AgreementTest {
   }
 
   @Test
+  void ofEqualResponsesTheNearestIsUsed() {
+    agreement = new Agreement(THREE, ABC, Set.of(), ABC::indexOf);
+    steps();
+    shows(0, "x");
+    shows(1, "y");
+    assertThat(steps()).startsWith(full("c"));
+    shows(2, "x");
+    assertThat(steps()).containsExactly(new Use(0));
+  }
+
+  @Test
   void oneReplicaIsItsOwnMajority() {
-    agreement = new Agreement(new Electorate(List.of(Set.of("a"))), List.of("a"), Set.of());
+    agreement =
+        new Agreement(new Electorate(List.of(Set.of("a"))), List.of("a"), Set.of(), device -> 0);
     assertThat(steps()).containsExactly(full("a"), new Await(1));
     agreement.answered(0, Standing.FILLING, of("x"));
     assertThat(steps()).containsExactly(new Use(0));
@@ -92,7 +104,7 @@ class AgreementTest {
 
   @Test
   void aStateCountsWhicheverLookHasSeenIt() {
-    agreement = new Agreement(THREE, ABC, Set.of("c"));
+    agreement = new Agreement(THREE, ABC, Set.of("c"), device -> 0);
     steps();
     shows(0, "2");
     shows(1, "1");
@@ -106,7 +118,7 @@ class AgreementTest {
 
   @Test
   void oneDeviceIsNoMajorityHoweverOftenItAnswers() {
-    agreement = new Agreement(THREE, ABC, Set.of("c"));
+    agreement = new Agreement(THREE, ABC, Set.of("c"), device -> 0);
     for (int look = 0; look < 3; look++) {
       steps();
       shows(2 * look, "2");
@@ -124,7 +136,7 @@ class AgreementTest {
   @Test
   void whileDataMovesEachRingNeedsAMajority() {
     Electorate both = new Electorate(List.of(Set.of("a", "b", "d"), Set.copyOf(ABC)));
-    agreement = new Agreement(both, List.of("d", "a", "c", "b"), Set.of());
+    agreement = new Agreement(both, List.of("d", "a", "c", "b"), Set.of(), device -> 0);
     assertThat(steps()).containsExactly(full("d"), state("a"), state("c"), new Await(2));
     agreement.answered(0, Standing.NEWCOMER, of("x"));
     shows(1, "x");
@@ -137,7 +149,7 @@ class AgreementTest {
   @Test
   void aDeviceThatHasLeftConfirmsOnlyWhatIsAskedAfterThat() {
     Electorate both = new Electorate(List.of(Set.of("new"), Set.of("old")));
-    agreement = new Agreement(both, List.of("new", "old"), Set.of());
+    agreement = new Agreement(both, List.of("new", "old"), Set.of(), device -> 0);
     steps();
     agreement.answered(0, Standing.NEWCOMER, of("0"));
     agreement.answered(1, Standing.LEFT, of("0"));

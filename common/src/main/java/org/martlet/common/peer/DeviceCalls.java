@@ -1,6 +1,7 @@
 package org.martlet.common.peer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.martlet.common.budget.Priority;
@@ -175,10 +176,19 @@ public final class DeviceCalls {
     request.headers().set(BackendHeaders.TRANSACTION, ids.next());
     wire.priority().mark(request.headers());
     if (wire.priority() == Priority.REPAIR) {
-      return sendUntilAdmitted(request);
+      Optional<Budget> link = wire.link().filter(one -> one.bytesPerSecond() > 0);
+      return link.isPresent() ? sendOver(link.get(), request) : sendUntilAdmitted(request);
     }
     wire.signature().sign(endpoint, request);
     return response(wire.client().send(endpoint, request, wire.timeouts()));
+  }
+
+  private Response sendOver(Budget link, Request request) throws ReplicaFault {
+    Body sent = new PacedBody(request.body(), link);
+    Response response =
+        sendUntilAdmitted(new Request(request.method(), request.target(), request.headers(), sent));
+    return new Response(
+        response.status(), response.headers(), new PacedBody(response.body(), link));
   }
 
   /// The server has waited before it defers a request, so the next attempt follows at once.

@@ -74,6 +74,7 @@ public final class Cluster {
   private final LayoutCopy layout;
   private final Path file;
   private final ProgressBoard progress = new ProgressBoard();
+  private final OwnPlace place = new OwnPlace(this);
 
   private Cluster(Path file, ClusterConfig config, PolicyRings rings, ClientTls tls) {
     this.file = file;
@@ -292,6 +293,10 @@ public final class Cluster {
     return layout.current();
   }
 
+  public OwnPlace place() {
+    return place;
+  }
+
   public ProgressBoard progress() {
     return progress;
   }
@@ -340,7 +345,13 @@ public final class Cluster {
   /// The cluster as the clients of its storage servers see it: proxies and background services.
   public ClusterView view(InstantSource clock) {
     return new ClusterView(
-        rings.forClients(), policies(), hasher(), signature(clock), reclaimAge(), erasureTimes());
+        rings.forClients(),
+        policies(),
+        hasher(),
+        signature(clock),
+        reclaimAge(),
+        erasureTimes(),
+        place);
   }
 
   /// The scheme of a fragment ring; empty for all other rings.

@@ -112,6 +112,7 @@ public record ClusterConfig(
   /// @param format the format for new devices
   /// @param consistency of the policies that name none
   /// @param expiryKeepsVersions whether a new expiry only hides an object whose versions are kept
+  /// @param fragmentsSurviveZones whether uploads must keep k fragments outside each zone
   public record Common(
       Secret hashPrefix,
       Secret hashSuffix,
@@ -126,7 +127,8 @@ public record ClusterConfig(
       List<Endpoint> proxies,
       int format,
       Consistency consistency,
-      boolean expiryKeepsVersions) {
+      boolean expiryKeepsVersions,
+      boolean fragmentsSurviveZones) {
     public Common {
       if (hashPrefix.reveal().isEmpty() && hashSuffix.reveal().isEmpty()) {
         throw new IllegalArgumentException(
@@ -164,7 +166,8 @@ public record ClusterConfig(
           proxies,
           format,
           consistency,
-          expiryKeepsVersions);
+          expiryKeepsVersions,
+          fragmentsSurviveZones);
     }
 
     static Common read(ConfigTable table) {
@@ -203,7 +206,8 @@ public record ClusterConfig(
           proxies,
           format,
           table.choice("consistency", Consistency.AVAILABLE),
-          table.bool("expiry_keeps_versions", false));
+          table.bool("expiry_keeps_versions", false),
+          table.bool("fragments_survive_zones", false));
     }
   }
 }

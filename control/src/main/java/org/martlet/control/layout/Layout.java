@@ -102,6 +102,12 @@ public record Layout(
     }
   }
 
+  /// All disks as new devices of the first object ring, without ids and weights.
+  public Stream<RingDevice> objectDevices() {
+    return members.stream()
+        .flatMap(one -> one.disks().stream().map(disk -> device(OBJECT, one, disk, 0)));
+  }
+
   /// A disk as a new device of a ring.
   static RingDevice device(String ring, Member member, Disk disk, double weight) {
     return RingDevice.of(

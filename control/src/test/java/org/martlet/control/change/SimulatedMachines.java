@@ -311,7 +311,15 @@ public final class SimulatedMachines {
     int format =
         older.contains(host) ? DeviceIdentity.SCALE_FORMAT - 1 : DeviceIdentity.FORMAT_VERSION;
     return new NodeReport(
-        "object", "1", host, NOW, Instant.now(), true, format, LayoutFormat.VERSION, disks);
+        "object",
+        "1",
+        host,
+        NOW,
+        Instant.now(),
+        true,
+        format,
+        older.contains(host) ? 0 : LayoutFormat.VERSION,
+        disks);
   }
 
   private DevicesReport devices(Endpoint server) {

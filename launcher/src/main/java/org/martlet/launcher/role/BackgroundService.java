@@ -87,6 +87,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final Map<Space, RingHolder> rings;
   private final PolicyWork policies;
   private final Budget budget;
+  private final Budget betweenRegions;
   private final NodeStorage storage;
   private final HorizonWatch horizon;
   private final String address;
@@ -105,6 +106,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     this.policies = wiring.policies;
     this.horizon = wiring.horizon;
     this.budget = budget;
+    this.betweenRegions = wiring.betweenRegions;
     this.storage = storage;
   }
 
@@ -174,6 +176,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             replication.reclaimPause(),
             runtime.clock());
     Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator, horizon);
+    wiring.betweenRegions.set(replication.bytesBetweenRegions().bytes(), 0);
     SealedEtags etags = encryption.isPresent() ? storage::etag : (object, etag) -> Optional.empty();
     List<Service> made = wiring.services(config, services, runtime, storage, etags);
     if (services.objects() != null) {
@@ -199,6 +202,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     private final Cluster cluster;
     private final Duration reclaimAge;
     private final CallEnvironment wire;
+    private final Budget betweenRegions = Budget.unlimited();
     private final HorizonWatch horizon;
     private final Replicator replicator;
     private final Map<Space, RingHolder> rings = new ConcurrentSkipListMap<>();
@@ -427,7 +431,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     /// Uses the ring's addresses for replication.
     private DeviceCalls peer(RingDevice peer) {
       Endpoint endpoint = new Endpoint(peer.replicationIp(), peer.replicationPort());
-      return new DeviceCalls(wire, endpoint, peer.device()).at(Priority.REPAIR);
+      CallEnvironment way = cluster.place().isFar(peer) ? wire.over(betweenRegions) : wire;
+      return new DeviceCalls(way, endpoint, peer.device()).at(Priority.REPAIR);
     }
   }
 
@@ -486,6 +491,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   void change(BackgroundConfig config) {
     budget.set(
         config.replication().bytesPerSecond().bytes(), config.replication().requestsPerSecond());
+    betweenRegions.set(config.replication().bytesBetweenRegions().bytes(), 0);
   }
 
   void pause() {
@@ -530,6 +536,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// Closes the replicator first: this ends all waiting for the budget.
   @Override
   public void close() {
+    betweenRegions.stop();
     replicator.close();
     services.close();
     horizon.close();

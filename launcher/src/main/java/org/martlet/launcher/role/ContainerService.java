@@ -147,6 +147,7 @@ final class ContainerService implements AutoCloseable {
           LocalServer.of(config.accounts(), accounts.port(), watch, accountsHere);
       runtime.reach(localContainers.endpoint(), containers, ofContainerRing);
       runtime.reach(localAccounts.endpoint(), accounts, ofAccountRing);
+      cluster.place().add(containersHere::isKnownHere);
       return new ContainerService(
           server,
           server.ownListings(containersHere::isKnownHere),

@@ -154,6 +154,7 @@ final class ObjectService implements AutoCloseable {
       LocalServer local =
           LocalServer.of(config.http(), http.port(), watch, here).with(server.devices()::queues);
       runtime.reach(local.endpoint(), http, addressee);
+      cluster.place().add(at -> here.isKnownHere(at) || at.equals(local.endpoint()));
       runtime.jobs().list().add(server.scrubbing());
       return new ObjectService(http, server, local, logs);
     } catch (IOException | RuntimeException e) {

@@ -30,7 +30,10 @@ final class ReloadedKeys {
           "tempauth");
 
   static final Set<String> BACKGROUND =
-      Set.of("replication.bytes_per_second", "replication.requests_per_second");
+      Set.of(
+          "replication.bytes_per_second",
+          "replication.bytes_per_second_between_regions",
+          "replication.requests_per_second");
 
   private ReloadedKeys() {}
 

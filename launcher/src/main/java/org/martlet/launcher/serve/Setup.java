@@ -208,6 +208,7 @@ public final class Setup {
     format = %d
     consistency = "strong"
     expiry_keeps_versions = true
+    fragments_survive_zones = true
     """
         .formatted(NewSecret.random(), first, first, DeviceIdentity.FORMAT_VERSION);
   }

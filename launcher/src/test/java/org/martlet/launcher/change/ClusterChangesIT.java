@@ -25,6 +25,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.martlet.cli.change.AdoptCommand;
 import org.martlet.cli.change.ApplyCommand;
+import org.martlet.cli.change.PlaceCommand;
 import org.martlet.cli.change.RemoveCommand;
 import org.martlet.cli.change.ShowCommand;
 import org.martlet.cli.disk.DiskCommands;
@@ -118,6 +119,33 @@ class ClusterChangesIT {
     assertThat(third.run(new ApplyCommand(), "--yes", "--force")).endsWith(DONE);
     load.checkAll(third);
     assertThat(addresses(third.store().read())).containsExactly(third.address());
+  }
+
+  @Test
+  void machinesMoveIntoRegionsUnderLoadAndThenTheLargestMayFail() throws Exception {
+    TestMachine first = started(TestMachine.first(root, 1));
+    TestMachine second = started(first.invite(root, 2));
+    TestMachine third = started(first.invite(root, 3));
+    TestMachine fourth = started(first.invite(root, 4));
+    assertThat(first.run(new ApplyCommand(), "--yes")).endsWith(DONE);
+    Registers load = new Registers(List.copyOf(machines));
+
+    assertThat(first.run(new PlaceCommand(), first.address())).contains("give --zone, --region");
+    assertThat(first.run(new PlaceCommand(), "nobody", "--zone=a")).contains("is not a machine");
+    assertThat(first.run(new PlaceCommand(), first.address(), "--region=a b"))
+        .contains("the name of a region");
+    first.run(new PlaceCommand(), first.address(), second.address(), "--region=west");
+    first.run(new PlaceCommand(), third.address(), "--region=north");
+    first.run(new PlaceCommand(), fourth.address(), "--region=east");
+    assertThat(first.run(new ShowCommand())).containsPattern("region west .* may be lost");
+    assertThat(first.run(new ApplyCommand(), "--yes"))
+        .containsPattern("region west +nothing is lost, and all")
+        .endsWith(DONE);
+    load.stop();
+
+    kill(first);
+    kill(second);
+    load.checkAll(third);
   }
 
   @Test

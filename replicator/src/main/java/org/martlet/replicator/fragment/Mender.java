@@ -40,7 +40,7 @@ record Mender(Site site, Peers peers, boolean ringIsNew) {
   }
 
   Outcome mend(BodyName body, Place own, Spread found) throws LocalFault {
-    Spread spread = found.rotatedFor(body);
+    Spread spread = peers.inOrder(found, body);
     Described described = peers.describe(body, spread).orElse(null);
     if (described == null) {
       return Outcome.FAILED;

@@ -78,7 +78,9 @@ final class PageMender {
     List<Assembly> assemblies = new ArrayList<>();
     for (Lack lack : page) {
       Spread usable =
-          lack.spread().rotatedFor(lack.name().body()).only(place -> peers.mayAsk(place.device()));
+          peers
+              .inOrder(lack.spread(), lack.name().body())
+              .only(place -> peers.mayAsk(place.device()));
       List<Place> sources = usable.sources(lack.name().index());
       if (here.contains(lack.name())) {
         settled.accept(lack, Outcome.MENDED);

@@ -20,6 +20,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.FailureDomain;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
@@ -130,11 +131,25 @@ final class Peers {
     return isFound && (previous.isEmpty() || suits(local, partition, home));
   }
 
-  /// Whether a device's machine can have a primary's fragments, too, and still be lost.
+  /// Whether a device's machine can have a primary's fragments, too, and still be lost. So must its
+  /// zone and region, if those of the primaries can.
   boolean suits(RingDevice device, PartitionId partition, RingDevice home) {
     Homes homes = homes(partition);
-    long beside = homes.primaries().stream().filter(one -> one.ip().equals(device.ip())).count();
-    return device.ip().equals(home.ip()) || beside < homes.scheme().parity();
+    int spare = homes.scheme().parity();
+    return Stream.concat(
+            Stream.of(FailureDomain.MACHINE),
+            FailureDomain.withAtMost(spare, homes.primaries()).stream())
+        .allMatch(
+            kind ->
+                kind.isShared(device, home)
+                    || homes.primaries().stream().filter(one -> kind.isShared(one, device)).count()
+                        < spare);
+  }
+
+  /// The order in which to read the fragments of a body: the nearest first.
+  Spread inOrder(Spread found, BodyName body) {
+    Spread rotated = found.rotatedFor(body);
+    return self.map(rotated::nearestTo).orElse(rotated);
   }
 
   /// Whether the local device may rely on a fragment that a handoff has had before. Only a device

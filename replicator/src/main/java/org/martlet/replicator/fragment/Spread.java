@@ -2,12 +2,15 @@ package org.martlet.replicator.fragment;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
+import org.martlet.common.ring.FailureDomain;
+import org.martlet.common.ring.RingDevice;
 
 /// Where the fragments of a body were found.
 record Spread(Scheme scheme, List<Place> places) {
@@ -53,5 +56,13 @@ record Spread(Scheme scheme, List<Place> places) {
     List<Place> order = new ArrayList<>(places);
     Collections.rotate(order, Long.hashCode(body.hash().low()));
     return new Spread(scheme, order);
+  }
+
+  Spread nearestTo(RingDevice reader) {
+    return new Spread(
+        scheme,
+        places.stream()
+            .sorted(Comparator.comparing(Place::device, FailureDomain.nearestTo(reader)))
+            .toList());
   }
 }

@@ -1,6 +1,5 @@
 package org.martlet.replicator.fragment;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.LocalFault;
+import org.martlet.common.ring.FailureDomain;
 import org.martlet.common.ring.RingDevice;
 
 /// The handoffs that can keep a fragment while its primary is full.
@@ -18,8 +18,6 @@ import org.martlet.common.ring.RingDevice;
 ///   same faults as on its primaries.
 /// - Source: `docs/adr/0037-full-is-an-ordinary-state.md`.
 record StandIns(Peers peers, FragmentName name, RingDevice home) {
-  private static final List<Function<RingDevice, Object>> DOMAINS =
-      List.of(RingDevice::ip, one -> List.of(one.region(), one.zone()), RingDevice::region);
 
   /// Those that the ring allows, best first.
   List<RingDevice> candidates() {
@@ -45,7 +43,8 @@ record StandIns(Peers peers, FragmentName name, RingDevice home) {
     homes.primaries().forEach(primary -> others.add(new Place(primary, homes.indexOf(primary))));
     others.removeIf(place -> place.index() == name.index());
     return load(others, RingDevice::id, candidate) == 0
-        && DOMAINS.stream().allMatch(domain -> load(others, domain, candidate) < most(domain));
+        && Stream.of(FailureDomain.values())
+            .allMatch(kind -> load(others, kind::of, candidate) < kind.most(homes.primaries()));
   }
 
   /// How many different fragments share a failure domain with a device.
@@ -55,12 +54,6 @@ record StandIns(Peers peers, FragmentName name, RingDevice home) {
         .map(Place::index)
         .distinct()
         .count();
-  }
-
-  /// The most primaries in one such domain.
-  private long most(Function<RingDevice, Object> domain) {
-    List<Object> all = homes().primaries().stream().map(domain).toList();
-    return all.stream().mapToLong(one -> Iterables.frequency(all, one)).max().orElse(0);
   }
 
   private Stream<RingDevice> handoffs() {

@@ -1,9 +1,11 @@
 package org.martlet.replicator.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.ring.RingDevice;
 
@@ -30,11 +32,15 @@ public final class MissingRecords {
     return wanted;
   }
 
-  public synchronized void add(RingDevice peer, List<RecordEntry> entries) {
+  public synchronized void add(
+      RingDevice peer, List<RecordEntry> entries, Comparator<RingDevice> nearestFirst) {
     for (RecordEntry entry : entries) {
       if (wanted) {
         // Sequences differ between devices that have the same.
-        found.putIfAbsent(new RecordEntry(entry.name(), entry.clocks(), 0), peer);
+        found.merge(
+            new RecordEntry(entry.name(), entry.clocks(), 0),
+            peer,
+            BinaryOperator.minBy(nearestFirst));
         wanted = found.size() <= MOST;
       }
     }
@@ -52,7 +58,7 @@ public final class MissingRecords {
     return hasOutdated;
   }
 
-  /// The missing records, each with one of the devices that have it.
+  /// The missing records, each with the nearest of the devices that have it.
   public synchronized Map<RingDevice, List<RecordEntry>> byPeer() {
     Map<RingDevice, List<RecordEntry>> byPeer = new LinkedHashMap<>();
     found.forEach(

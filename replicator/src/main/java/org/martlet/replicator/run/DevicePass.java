@@ -1,9 +1,12 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,17 @@ final class DevicePass {
   /// @param silent the primaries that it waits for
   record Stuck(Ring ring, Digest root, List<RingDevice> silent, SpaceExchange.Handover handover) {}
 
+  /// What the passes of one worker share; several threads update it.
+  ///
+  /// @param stuck handoff partitions that need no new try
+  /// @param comparing labels of the devices with which they compare now. Two passes that push to
+  ///     one device would send everything twice
+  record Shared(Map<PartitionId, Stuck> stuck, Set<String> comparing, NearerSources nearer) {
+    Shared() {
+      this(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), new NearerSources());
+    }
+  }
+
   /// Receives the progress of a pass.
   interface Report {
     /// Ignores everything.
@@ -76,6 +90,7 @@ final class DevicePass {
   private final SpaceExchange exchange;
   private final Map<PartitionId, Stuck> stuck;
   private final Set<String> comparing;
+  private final NearerSources nearer;
   private final NodeWorkers nodeWorkers;
   private final InstantSource clock;
 
@@ -84,30 +99,30 @@ final class DevicePass {
   private final Set<String> leftToOthers = ConcurrentHashMap.newKeySet();
   private final Map<PartitionId, Set<DeviceId>> withoutRoom = new ConcurrentHashMap<>();
 
-  /// Whether copies that the ring needs have found no room, and whether the local device had none.
+  /// By peer, the leaves that it lacks and a nearer source has.
+  private final Multiset<RingDevice> availableNearer = ConcurrentHashMultiset.create();
+
+  /// Whether copies that the ring needs have found no room or are left to others, and whether the
+  /// local device had none.
   private volatile boolean lacksCopies;
 
   private volatile boolean lacksRoom;
   private @Nullable SortedMap<PartitionId, Digest> roots;
   private Instant rootsAt = Instant.EPOCH;
 
-  /// @param stuck handoff partitions that need no new try, from earlier passes; several threads
-  ///     update it
-  /// @param comparing labels of the devices with which passes of the same worker compare now;
-  ///     several threads update it. Two passes that push to one device would send everything twice
   DevicePass(
       Pass pass,
       Report report,
       SpaceExchange exchange,
-      Map<PartitionId, Stuck> stuck,
-      Set<String> comparing,
+      Shared shared,
       NodeWorkers nodeWorkers,
       InstantSource clock) {
     this.pass = pass;
     this.report = report;
     this.exchange = exchange;
-    this.stuck = stuck;
-    this.comparing = comparing;
+    this.stuck = shared.stuck;
+    this.comparing = shared.comparing;
+    this.nearer = shared.nearer;
     this.nodeWorkers = nodeWorkers;
     this.clock = clock;
   }
@@ -141,6 +156,7 @@ final class DevicePass {
           routine.equals(Routine.NONE)
               && unreached.isEmpty()
               && !lacksRoom
+              && availableNearer.isEmpty()
               && (pass.ring().rows() <= 2
                   ? !pass.missing().hasOutdated()
                   : exchange.fetchMissing(pass));
@@ -259,7 +275,12 @@ final class DevicePass {
       }
       noteEqual(Sets.difference(Set.copyOf(step.shared()), Set.copyOf(some)));
     }
+    left.sort(Comparator.comparing(PassStep.Compare::peer, pass.nearestFirst()));
     nodeWorkers.comparisons().each(left, this::compare);
+    steps.stream()
+        .map(PassStep.Compare::peer)
+        .filter(peer -> !unreached.contains(peer))
+        .forEach(peer -> nearer.compared(peer, availableNearer.count(peer), clock.instant()));
   }
 
   private void noteEqual(Set<PartitionId> partitions) {
@@ -346,31 +367,55 @@ final class DevicePass {
         && compare(peer, Leaf.of(partition, pass.ring().partPower()).range());
   }
 
-  /// Lists only the leaves that differ twice: a write on its way has arrived by the second time.
-  ///
   /// @return whether both turned out to have the same
   private boolean descend(RingDevice peer, PartitionId partition) throws ReplicaFault, LocalFault {
-    Optional<List<Leaf>> first = differingLeaves(peer, partition);
-    if (first.isEmpty()) {
+    List<Leaf> leaves = differingTwice(peer, partition).orElse(null);
+    if (leaves == null) {
       return ringsDiffer(peer);
     }
-    if (first.get().isEmpty()) {
-      return true;
-    }
-    Optional<List<Leaf>> second = differingLeaves(peer, partition);
-    if (second.isEmpty()) {
-      return ringsDiffer(peer);
-    }
-    List<Leaf> leaves = new ArrayList<>(second.get());
-    // Leaves that were refined in between have other names.
-    if (!leaves.isEmpty() && leaves.getFirst().bits() == first.get().getFirst().bits()) {
-      leaves.retainAll(Set.copyOf(first.get()));
+    if (!leaves.isEmpty() && hasNearerSource(peer, partition)) {
+      availableNearer.add(peer, leaves.size());
+      if (nearer.areAwaited(peer, clock.instant())) {
+        lacksCopies = true;
+        return false;
+      }
     }
     boolean clean = true;
     for (HashRange range : ranges(leaves)) {
       clean &= compare(peer, range);
     }
     return clean;
+  }
+
+  private boolean hasNearerSource(RingDevice peer, PartitionId partition) throws LocalFault {
+    for (RingDevice source : NearerSources.of(pass, peer, partition)) {
+      try {
+        if (differingTwice(source, partition).filter(List::isEmpty).isPresent()) {
+          return true;
+        }
+      } catch (ReplicaFault e) {
+        pass.failed(source, e);
+      }
+    }
+    return false;
+  }
+
+  /// Only the leaves that differ twice: a write on its way has arrived by the second time.
+  private Optional<List<Leaf>> differingTwice(RingDevice peer, PartitionId partition)
+      throws ReplicaFault, LocalFault {
+    Optional<List<Leaf>> first = differingLeaves(peer, partition);
+    if (first.isEmpty() || first.get().isEmpty()) {
+      return first;
+    }
+    Set<Leaf> before = Set.copyOf(first.get());
+    int bits = first.get().getFirst().bits();
+    // Leaves that were refined in between have other names.
+    return differingLeaves(peer, partition)
+        .map(
+            second ->
+                second.stream()
+                    .filter(leaf -> leaf.bits() != bits || before.contains(leaf))
+                    .toList());
   }
 
   /// @return in order; empty if the peer is no primary by its own ring

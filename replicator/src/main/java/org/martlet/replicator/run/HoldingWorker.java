@@ -3,13 +3,9 @@ package org.martlet.replicator.run;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.Horizon;
-import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
@@ -50,8 +46,7 @@ final class HoldingWorker {
   private final InstantSource clock;
   private final BooleanSupplier stopped;
 
-  private final Map<PartitionId, DevicePass.Stuck> stuck = new ConcurrentHashMap<>();
-  private final Set<String> comparing = ConcurrentHashMap.newKeySet();
+  private final DevicePass.Shared shared = new DevicePass.Shared();
 
   private @Nullable Ring lastRing;
   private @Nullable Instant lastPass;
@@ -232,7 +227,7 @@ final class HoldingWorker {
   }
 
   private DevicePass newPass(Pass pass, DevicePass.Report report, NodeWorkers who) {
-    return new DevicePass(pass, report, holding.exchange(), stuck, comparing, who, clock);
+    return new DevicePass(pass, report, holding.exchange(), shared, who, clock);
   }
 
   /// The same for work outside of a pass.

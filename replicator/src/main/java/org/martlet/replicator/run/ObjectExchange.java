@@ -120,7 +120,7 @@ public final class ObjectExchange implements SpaceExchange {
       LeafComparison found = compare(ours, theirs.page(), pass);
       same &= found.isClean();
       isFull |= push(pass, peer, found.pushes()).values().stream().anyMatch(Pusher.Pushed::isFull);
-      pass.missing().add(peer, found.expected());
+      pass.missing().add(peer, found.expected(), pass.nearestFirst());
       Set<RecordName> expected =
           found.expected().stream().map(RecordEntry::name).collect(Collectors.toSet());
       if (ours.entries().stream().map(RecordEntry::name).anyMatch(expected::contains)) {

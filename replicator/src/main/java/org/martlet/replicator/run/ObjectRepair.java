@@ -51,7 +51,7 @@ record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLon
     return done;
   }
 
-  /// Fetches a copy from the primary that has the newest, or from the next if that fails.
+  /// Fetches a copy from the nearest primary that has the newest, or from the next if that fails.
   private boolean pullBack(RecordName name) {
     Ring ring = pass.ring();
     Map<RingDevice, DataClock> copies = new HashMap<>();
@@ -65,6 +65,7 @@ record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLon
         copies.entrySet().stream()
             .sorted(
                 Map.Entry.<RingDevice, DataClock>comparingByValue(Comparator.reverseOrder())
+                    .thenComparing(Map.Entry::getKey, pass.nearestFirst())
                     .thenComparing(entry -> entry.getKey().id()))
             .map(Map.Entry::getKey)
             .toList();

@@ -1,11 +1,13 @@
 package org.martlet.replicator.run;
 
+import java.util.Comparator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.RecordEntry;
+import org.martlet.common.ring.FailureDomain;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.MissingRecords;
@@ -57,6 +59,12 @@ public record Pass(
   /// [PeerHealth] asks it until it does.
   public boolean mayAsk(RingDevice device) {
     return health.isUp(device);
+  }
+
+  /// Orders devices by their distance from the local one.
+  Comparator<RingDevice> nearestFirst() {
+    RingDevice local = ring.device(self);
+    return local == null ? Comparator.comparing(RingDevice::id) : FailureDomain.nearestTo(local);
   }
 
   /// Whether a device has been silent for longer than deletions are remembered.

@@ -15,6 +15,7 @@ import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.RecordRange;
+import org.martlet.common.ring.FailureDomain;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.LeafComparison;
@@ -82,7 +83,8 @@ final class Refill {
     return hasSent;
   }
 
-  /// All other primaries find the peer empty. Only the next one that answers sends a partition.
+  /// All other primaries find the peer empty. Of the nearest that answer, only the next one sends a
+  /// partition.
   private static boolean isFirstSource(Pass pass, RingDevice peer, PartitionId partition) {
     List<RingDevice> primaries = new ArrayList<>(pass.ring().primaries(partition));
     Collections.rotate(primaries, -primaries.indexOf(peer));
@@ -90,7 +92,7 @@ final class Refill {
         primaries.stream()
             .skip(1)
             .filter(one -> one.id().equals(pass.self()) || pass.mayAsk(one))
-            .findFirst();
+            .min(FailureDomain.nearestTo(peer));
     return first.filter(one -> one.id().equals(pass.self())).isPresent();
   }
 

@@ -14,6 +14,7 @@ import org.martlet.common.model.ByteSize;
 /// @param interval between the starts of two passes over the same device
 /// @param reclaimAge how long to keep a tombstone at least; the same in the whole cluster
 /// @param bytesPerSecond the most bytes that all replication of the node may send, 0 for no limit
+/// @param bytesBetweenRegions the same for what it sends to other regions and fetches from them
 /// @param requestsPerSecond the most requests that all replication of the node may send, 0 for no
 ///     limit
 /// @param shareBesideClients how much of both, and of each disk's time, remains while clients keep
@@ -25,6 +26,7 @@ public record ReplicatorConfig(
     Duration interval,
     Duration reclaimAge,
     ByteSize bytesPerSecond,
+    ByteSize bytesBetweenRegions,
     long requestsPerSecond,
     double shareBesideClients,
     int concurrency,
@@ -37,6 +39,7 @@ public record ReplicatorConfig(
       new ReplicatorConfig(
           Duration.ofSeconds(30),
           Duration.ofDays(7),
+          new ByteSize(0),
           new ByteSize(0),
           0,
           DiskBudget.Shares.DEFAULT.least(),
@@ -75,6 +78,7 @@ public record ReplicatorConfig(
         table.duration("interval", DEFAULT.interval),
         table.duration("reclaim_age", DEFAULT.reclaimAge),
         table.size("bytes_per_second", DEFAULT.bytesPerSecond),
+        table.size("bytes_per_second_between_regions", DEFAULT.bytesBetweenRegions),
         table.integer("requests_per_second", DEFAULT.requestsPerSecond, 0, 1_000_000),
         table.integer("percent_beside_clients", percent(DEFAULT.shareBesideClients), 1, 100)
             / PERCENT,

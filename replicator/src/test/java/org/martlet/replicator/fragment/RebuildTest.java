@@ -18,6 +18,7 @@ import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.ring.RingDevice;
 
 /// What it costs to fill the empty disk of node 0.
 class RebuildTest {
@@ -109,6 +110,21 @@ class RebuildTest {
           .hasSizeBetween(600, 1000)
           .isSorted();
     }
+  }
+
+  @Test
+  void sourcesOfTheOwnRegionAreAlwaysRead() throws Exception {
+    start(new Scheme(4, 2));
+    store(200, 5);
+    cluster.bodyRing =
+        cluster.bodyRing.with(
+            one ->
+                RingDevice.of(
+                    one.id(), one.zone() / 2, one.zone(), one.ip(), one.port(), one.device(), 1));
+    node(0).bodyRings.replace(cluster.bodyRing);
+    rebuild();
+
+    assertThat(node(1).fragments.read).hasSize(200);
   }
 
   @Test

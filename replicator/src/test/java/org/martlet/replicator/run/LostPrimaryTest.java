@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -64,8 +63,7 @@ class LostPrimaryTest {
             pass,
             DevicePass.Report.NONE,
             new SameEverywhere(),
-            new HashMap<>(),
-            new HashSet<>(),
+            new DevicePass.Shared(),
             InlineWorkers.ofNode(),
             () -> now)
         .run(true, Routine.NONE);

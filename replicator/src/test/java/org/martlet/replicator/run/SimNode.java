@@ -122,6 +122,7 @@ final class SimNode {
             Duration.ofSeconds(30),
             SimWorld.RECLAIM_AGE,
             new ByteSize(0),
+            new ByteSize(0),
             0,
             1,
             1,

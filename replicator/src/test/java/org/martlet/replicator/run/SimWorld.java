@@ -59,6 +59,7 @@ final class SimWorld {
   private final Set<Object> busy = new HashSet<>();
   private final SimTruth truth = new SimTruth(this);
   private final double loss;
+  private final int regions;
   private long now = BEGIN;
   private long eventNumber;
   private int depth;
@@ -82,6 +83,7 @@ final class SimWorld {
     this.chaotic = chaotic;
     this.loss = random.nextInt(4) / 100.0;
     int devices = chaotic ? 4 + random.nextInt(3) : 4;
+    this.regions = seed % 3 == 0 ? 2 : 1;
     this.ring = firstRing(devices);
     this.previousRing = ring;
     for (int id = 0; id < devices; id++) {
@@ -110,10 +112,11 @@ final class SimWorld {
     return ringOf(devices, rows, 1);
   }
 
-  private static Ring ringOf(int devices, int[][] rows, long version) {
+  private Ring ringOf(int devices, int[][] rows, long version) {
     List<RingDevice> all = new ArrayList<>();
     for (int id = 0; id < devices; id++) {
-      all.add(RingDevice.of(new DeviceId(id), 1, id, "10.0.0." + id, 6200, "d" + id, 1));
+      all.add(
+          RingDevice.of(new DeviceId(id), 1 + id % regions, id, "10.0.0." + id, 6200, "d" + id, 1));
     }
     return Ring.of(PART_POWER, all, rows, version);
   }

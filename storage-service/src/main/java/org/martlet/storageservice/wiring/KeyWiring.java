@@ -66,7 +66,9 @@ record KeyWiring(
             StoragePolicies.following(() -> policies(consistency)),
             usual.hasher(),
             usual.signature(),
-            usual.reclaimAge());
+            usual.reclaimAge(),
+            usual.erasureTimes(),
+            usual.topology());
     return StorageService.over(
             ServiceSettings.DEFAULT,
             new ClusterSettings(
