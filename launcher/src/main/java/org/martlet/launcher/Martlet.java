@@ -18,6 +18,7 @@ import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.plan.PlanCommand;
 import org.martlet.cli.remote.RemoteCommand;
+import org.martlet.cli.restore.RestoreBucketCommand;
 import org.martlet.cli.ring.RingCommand;
 import org.martlet.cli.ring.SecretCommand;
 import org.martlet.cli.segments.SegmentsCommand;
@@ -156,6 +157,7 @@ public final class Martlet implements Runnable {
             new ApplyFileCommand(),
             new RemoteCommand(),
             new ImportCommands(),
+            new RestoreBucketCommand(),
             new AccessCommand(),
             new IdentityCommand(),
             new AccountsCommand(),

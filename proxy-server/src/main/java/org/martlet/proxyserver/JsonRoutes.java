@@ -35,6 +35,7 @@ import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.ImportRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
+import org.martlet.proxyserver.jobs.RestoreRequests;
 import org.martlet.proxyserver.remote.RemoteRequests;
 import org.martlet.proxyserver.remote.SourceRequests;
 import org.martlet.proxyserver.swift.Gatekeeper;
@@ -76,6 +77,10 @@ final class JsonRoutes {
                 names)
             .routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
+    routes.addAll(
+        new RestoreRequests(
+                jobs.restores(), names, reloadable.rules(), services.storage()::reclaimedBefore)
+            .routes());
     AdminTable table = new AdminTable(routes);
     AdminRouter router = new AdminRouter(table, access.adminFilter(config.s3()));
 

@@ -61,21 +61,17 @@ class AdminTableIT {
       Set.of("/api/v1/openapi.json", "/api/v1/identity", "/api/v1/password");
 
   private static final Map<String, String> NAMES =
-      Map.of(
-          "account",
-          "test",
-          "of",
-          "test",
-          "user",
-          "test:ann",
-          "access_key_id",
-          "A-NEW-KEY",
-          "subject",
-          "test:ann",
-          "path",
-          "/photos",
-          "secret_access_key",
-          "a-secret-that-is-long-enough");
+      Map.ofEntries(
+          Map.entry("account", "test"),
+          Map.entry("of", "test"),
+          Map.entry("user", "test:ann"),
+          Map.entry("access_key_id", "A-NEW-KEY"),
+          Map.entry("subject", "test:ann"),
+          Map.entry("path", "/photos"),
+          Map.entry("secret_access_key", "a-secret-that-is-long-enough"),
+          Map.entry("number", "1"),
+          Map.entry("at", "2020-01-01T00:00:00Z"),
+          Map.entry("to", "2020-01-01T00:00:00Z"));
 
   private static final List<String> TEXTS =
       List.of(

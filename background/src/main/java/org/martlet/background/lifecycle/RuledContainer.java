@@ -20,7 +20,7 @@ import org.martlet.common.ring.RingDevice;
 /// The state of a container on which its replicas agree: most have it, and none has another one.
 ///
 /// @param policy of its objects
-/// @param rules in their stored form
+/// @param rules in their stored form; none while they are paused
 /// @param versions whether it keeps them: `true`, `false` if it did once, empty if never
 /// @param imported the record of its import; empty if it never had one
 /// @param today the day that most of the replicas' machines have reached
@@ -42,7 +42,9 @@ record RuledContainer(
       String policy = headers.getOr(BackendHeaders.POLICY_INDEX, "");
       return new Told(
           policy.matches("[0-9]{1,9}") ? Integer.parseInt(policy) : 0,
-          headers.getOr(ListingAttributes.LIFECYCLE, ""),
+          headers.getOr(ListingAttributes.LIFECYCLE_PAUSED, "").isEmpty()
+              ? headers.getOr(ListingAttributes.LIFECYCLE, "")
+              : "",
           headers.getOr(ListingAttributes.VERSIONING, ""),
           headers.getOr(ListingAttributes.IMPORT, ""),
           MirrorSettings.read(headers::get));

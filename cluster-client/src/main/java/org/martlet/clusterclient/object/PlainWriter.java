@@ -103,6 +103,13 @@ public final class PlainWriter {
     return write;
   }
 
+  /// Prepares a change that every later clock beats, whichever arrives first. It is sent once.
+  public Write asOf(Timestamp clock, Target target, DeviceCommand command, Optional<String> event) {
+    Write write = new Write(target, command, event, Optional.empty());
+    write.change = command.at(clock).withEvent(event);
+    return write;
+  }
+
   /// One change of one object.
   public final class Write {
     private final Target target;

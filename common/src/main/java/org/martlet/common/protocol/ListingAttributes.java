@@ -26,6 +26,10 @@ public final class ListingAttributes {
 
   public static final String OBJECT_LOCK = CONTAINER + "Object-Lock";
   public static final String LIFECYCLE = CONTAINER + "Lifecycle";
+
+  /// When a restore paused the lifecycle rules. It is cleared with each change of them.
+  public static final String LIFECYCLE_PAUSED = LIFECYCLE + "-Paused";
+
   public static final String EVENT_RULES = CONTAINER + "Event-Rules";
 
   /// The state and the source of a bucket's import.

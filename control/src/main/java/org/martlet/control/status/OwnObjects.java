@@ -22,7 +22,8 @@ import tools.jackson.core.JacksonException;
 /// @param asked the devices of listings that answer
 record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   private static final List<String> ACCOUNTS =
-      List.of(".users", ".inventories", ".encryption", ".moves", ".imports", ".mirrors");
+      List.of(
+          ".users", ".inventories", ".encryption", ".moves", ".imports", ".mirrors", ".restores");
   private static final int MAX_CONTAINERS = 10;
   private static final int MAX_BYTES = 64 << 10;
 

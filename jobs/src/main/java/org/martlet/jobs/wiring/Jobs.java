@@ -8,13 +8,18 @@ import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.BucketMoves;
 import org.martlet.jobs.EncryptionJob;
 import org.martlet.jobs.imports.ImportJobs;
+import org.martlet.jobs.restore.RestoreJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// The jobs of a process, over its storage service. Any process can ask for work; only proxies
 /// [#resume] it.
 public record Jobs(
-    StorageService service, EncryptionJob encryption, BucketMoves moves, ImportJobs imports)
+    StorageService service,
+    EncryptionJob encryption,
+    BucketMoves moves,
+    ImportJobs imports,
+    RestoreJobs restores)
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
@@ -37,7 +42,8 @@ public record Jobs(
             service.layers().encrypter(),
             most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
             own.clock());
-    return new Jobs(service, encryption, moves, ImportJobs.over(service));
+    return new Jobs(
+        service, encryption, moves, ImportJobs.over(service), RestoreJobs.over(service));
   }
 
   /// Has this process take part in the jobs that rewrite or import objects.
@@ -47,12 +53,20 @@ public record Jobs(
     service.encryption().ifPresent(any -> encryption.resume(share));
     moves.resume(service.storage(), service.layers().mover(), share);
     imports.resume(share);
+    restores.resume(share);
   }
 
   /// For the operators' list, by their kind.
   public Map<String, StoredJobs> listed() {
     return Map.of(
-        EncryptionJob.NAME, encryption, BucketMoves.NAME, moves, ImportJobs.KIND, imports);
+        EncryptionJob.NAME,
+        encryption,
+        BucketMoves.NAME,
+        moves,
+        ImportJobs.KIND,
+        imports,
+        RestoreJobs.KIND,
+        restores);
   }
 
   @Override
@@ -60,5 +74,6 @@ public record Jobs(
     encryption.close();
     moves.close();
     imports.close();
+    restores.close();
   }
 }

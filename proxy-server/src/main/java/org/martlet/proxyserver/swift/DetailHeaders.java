@@ -127,7 +127,7 @@ final class DetailHeaders {
 
   private static void showLifecycle(ContainerInfo container, Found found, Headers answer) {
     Headers attributes = found.attributes();
-    String rules = container.header(ListingAttributes.LIFECYCLE);
+    String rules = container.activeLifecycle().orElse(null);
     Optional<Timestamp> written = found.head().namedData();
     if (rules == null || written.isEmpty()) {
       return;

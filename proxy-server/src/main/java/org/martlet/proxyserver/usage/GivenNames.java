@@ -19,7 +19,7 @@ public record GivenNames(Supplier<List<String>> prefixes, Constraints constraint
     return path.account();
   }
 
-  ObjectPath bucket(String account, String name) {
+  public ObjectPath bucket(String account, String name) {
     ObjectPath path = ObjectPath.container(account(account), checked(name));
     constraints.checkNames(path);
     return path;

@@ -146,6 +146,12 @@ public record ContainerInfo(
         : this;
   }
 
+  /// The stored lifecycle rules, unless a restore has paused them.
+  public Optional<String> activeLifecycle() {
+    return Optional.ofNullable(header(ListingAttributes.LIFECYCLE))
+        .filter(any -> header(ListingAttributes.LIFECYCLE_PAUSED) == null);
+  }
+
   /// The same container with more usage.
   public ContainerInfo plus(long moreObjects, long moreBytes) {
     return new ContainerInfo(

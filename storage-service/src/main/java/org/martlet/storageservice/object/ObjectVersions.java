@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
@@ -142,6 +143,28 @@ public final class ObjectVersions {
   /// @return its attributes
   public Headers makeCurrent(Caller caller, ObjectPath object, String version)
       throws InterruptedException {
+    return makeCurrent(caller, object, version, Optional.empty());
+  }
+
+  /// Makes a version current, or adds a delete marker, unless a write has a later clock.
+  ///
+  /// @param version empty for a delete marker
+  public void restore(
+      Caller caller, ObjectPath object, Optional<VersionId> version, Timestamp clock)
+      throws InterruptedException {
+    if (version.isPresent()) {
+      makeCurrent(caller, object, version.get().toString(), Optional.of(clock));
+    } else {
+      ObjectTarget target = PlainObjects.target(caller, object, access.deletable(caller, object));
+      writer.hideAsOf(clock, target);
+      access.afterChange(target);
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private Headers makeCurrent(
+      Caller caller, ObjectPath object, String version, Optional<Timestamp> clock)
+      throws InterruptedException {
     ContainerInfo container = access.writable(caller, object);
     VersionId id = access.sourceOf(container).bring(caller, object, id(version));
     Found found =
@@ -158,7 +181,12 @@ public final class ObjectVersions {
             ? etag -> etag
             : etag ->
                 new ListedHashes(keys.forWriting(object, Optional.empty()), object).seal(etag);
-    writer.makeCurrent(target, id, target.events().textOfChoice(object, found.attributes(), seal));
+    Optional<String> event = target.events().textOfChoice(object, found.attributes(), seal);
+    if (clock.isPresent()) {
+      writer.makeCurrentAsOf(clock.get(), target, id, event);
+    } else {
+      writer.makeCurrent(target, id, event);
+    }
     access.afterChange(target);
     return found.attributes();
   }

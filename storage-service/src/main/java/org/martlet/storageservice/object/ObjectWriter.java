@@ -15,6 +15,7 @@ import org.martlet.clusterclient.object.Herald;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
+import org.martlet.common.event.EventKind;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
@@ -28,6 +29,7 @@ import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Objects.Deleted;
@@ -258,6 +260,28 @@ public final class ObjectWriter {
               };
           return new Sent<>(deleted, cluster.exclusiveWrites().change(claim, request));
         });
+  }
+
+  /// Adds a delete marker with a given clock.
+  void hideAsOf(Timestamp clock, ObjectTarget target) throws InterruptedException {
+    Optional<String> event = target.events().text(EventKind.HIDDEN, target.path());
+    Write write = plain.asOf(clock, target, new Delete(Versioning.ON), event);
+    BackendAnswer answer = write.send(Body::empty);
+    if (answer.status() != 404) {
+      succeeded(write, answer);
+    }
+  }
+
+  /// Makes a version current with a given clock. An expiry ends if it has hidden the version.
+  void makeCurrentAsOf(
+      Timestamp clock, ObjectTarget target, VersionId version, Optional<String> event)
+      throws InterruptedException {
+    ObjectHead stored = existing(target, Optional.of(version));
+    if (stored.hideAt() > 0 && stored.hasExpired(timestamps.next(), false)) {
+      amend(target, stored.withoutHideAt(), Optional.of(version), stored);
+    }
+    Write write = plain.asOf(clock, target, new MakeCurrent(version), event);
+    succeeded(write, write.send(Body::empty));
   }
 
   /// Removes one version for good.

@@ -75,7 +75,11 @@ public final class BucketLifecycle {
         mustBePossible(bucket, rule);
       }
     }
-    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, rules.stored()));
+    containers.update(
+        caller,
+        bucket,
+        Headers.of(
+            ListingAttributes.LIFECYCLE, rules.stored(), ListingAttributes.LIFECYCLE_PAUSED, ""));
     return Response.empty(200, Headers.of(LEAST, least(rules)));
   }
 
@@ -123,7 +127,10 @@ public final class BucketLifecycle {
 
   /// DeleteBucketLifecycle.
   public Response remove(Caller caller, ObjectPath bucket) throws InterruptedException {
-    containers.update(caller, bucket, Headers.of(ListingAttributes.LIFECYCLE, ""));
+    containers.update(
+        caller,
+        bucket,
+        Headers.of(ListingAttributes.LIFECYCLE, "", ListingAttributes.LIFECYCLE_PAUSED, ""));
     return Response.empty(204);
   }
 }

@@ -10,7 +10,6 @@ import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.storageservice.OpenUpload;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -81,8 +80,7 @@ public final class LifecycleHeaders {
 
   private Optional<Rules> rules(ObjectPath object) {
     ObjectPath bucket = ObjectPath.container(object.account(), String.valueOf(object.container()));
-    return Optional.ofNullable(buckets.apply(bucket).header(ListingAttributes.LIFECYCLE))
-        .map(Rules::parse);
+    return buckets.apply(bucket).activeLifecycle().map(Rules::parse);
   }
 
   private static String key(ObjectPath object) {
