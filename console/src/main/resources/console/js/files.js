@@ -15,6 +15,7 @@ import { OtherAccounts } from './file/accounts.js';
 import { Dock } from './dock.js';
 
 const Settings = lazy(async () => (await import('./bucket/settings.js')).Settings, 'bucket', 'policy', 'file');
+const Past = lazy(async () => (await import('./past/past.js')).Past, 'past');
 
 const PAGE = 1000;
 export const isForSegments = name => /_segments$|\+segments$/.test(name);
@@ -118,5 +119,6 @@ export function Files({ place, session }) {
   return html`<div class=${container ? 'files' : 'files root'}>${container && html`<${Side} account=${account} container=${container} all=${all} />`}
     ${!container ? html`<${Containers} account=${account} session=${session} all=${all} />`
       : page === 'container' ? html`<${Settings} key=${container} account=${account} container=${container} changed=${all.load} />`
-        : html`<${Folder} key=${container + '/' + folder} place=${place} changed=${changed} />`}</div><${Dock} />`;
+        : page === 'past' ? html`<${Past} key=${container} place=${place} />`
+          : html`<${Folder} key=${container + '/' + folder} place=${place} changed=${changed} />`}</div><${Dock} />`;
 }

@@ -219,6 +219,7 @@ export function Folder({ place, changed }) {
   };
   return html`<main class=${`sheet ${over ? 'over' : ''} ${listing.fault?.status === 404 ? 'missing' : ''}`}>
     <h1 class="unseen">${shown(container + '/' + folder)}</h1><div class="path"><${Path} place=${place} />
+      ${listing.versions && html`<a class="button" href=${link({ page: 'past', account, container, folder })} aria-label="History"><${Icon} name="clock" /><span>History</span></a>`}
       <a class="button" href=${link({ page: 'container', account, container })} aria-label="Settings"><${Icon} name="gear" /><span>Settings</span></a></div>
     <div class="tools"><button class="main" onClick=${() => files.current.click()}><${Icon} name="up" />Upload</button>
       ${'webkitdirectory' in HTMLInputElement.prototype && html`<button onClick=${() => folders.current.click()}>Upload folder</button>`}<button onClick=${newFolder}><${Icon} name="folder" />New folder</button>

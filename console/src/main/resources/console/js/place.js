@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { who } from './api.js';
 
-// #/files/<container>/<folder>/?a=<account>&o=<object>, #/cluster/<page>/?p=<path>
+// #/files/<container>/<folder>/?a=<account>&o=<object>, #/cluster/<page>/?p=<path>, #/past/<container>/<folder>/?t=<time>
 export function read(hash = location.hash) {
   // Bookmarks may have users and accounts below "cluster".
   const [path, query = ''] = hash.replace(/^#\/?/, '').replace(/^cluster(?=\/(users|accounts)\b)/, 'users').split('?');
@@ -17,15 +17,17 @@ export function read(hash = location.hash) {
     account: asked.get('a') ?? undefined,
     object: asked.get('o'),
     path: asked.get('p'),
+    time: asked.get('t'),
   };
 }
 
 /** @type {(place: Partial<ReturnType<typeof read>>) => string} */
-export function link({ page = 'files', account, container = '', folder = '', object, path }) {
+export function link({ page = 'files', account, container = '', folder = '', object, path, time }) {
   const query = new URLSearchParams();
   if (account && account !== who()?.account) query.set('a', account);
   if (object) query.set('o', object);
   if (path) query.set('p', path);
+  if (time) query.set('t', time);
   const parts = [page, encodeURIComponent(container), ...folder.split('/').map(encodeURIComponent)].join('/');
   return '#/' + (container ? parts : page + '/') + (query.size ? '?' + query : '');
 }

@@ -9,6 +9,7 @@ import { useFocus } from '../focus.js';
 import { html, Icon } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { RulesNotice } from '../past/rules.js';
 import { link } from '../place.js';
 import { count, shown, sizeText } from '../words.js';
 import { acl, ownership, publicAccessBlock } from './acl.js';
@@ -75,6 +76,7 @@ export function Settings({ account, container, changed }) {
   /** @param {Bucket} bucket */
   const page = bucket => html`
     ${bucket.headers && html`<p class="soft">${usage(bucket.headers)}</p>`}
+    ${bucket.headers?.has('x-versions-enabled') && html`<${RulesNotice} bucket=${bucket} />`}
     <${Access} bucket=${bucket} />
     ${GROUPS.map(({ title, settings }) => html`<div class="group"><h2>${title}</h2>
       ${settings.map(setting => html`<${Section} setting=${setting} bucket=${bucket} changed=${state.reload} />`)}
