@@ -14,6 +14,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.AgedObjects.Aged;
@@ -72,6 +73,9 @@ final class DueVersions {
     }
     boolean isMarker = wanted.part() == AgedSource.Part.MARKERS;
     if (isMarker ? !current.isOnly(written.get()) : current.has(written.get())) {
+      return Outcome.STAYS;
+    }
+    if (Days.of(view.merged().registerClock(Register.DISPLACED)) > wanted.last()) {
       return Outcome.STAYS;
     }
     if (container.owes(listed.name(), view)) {

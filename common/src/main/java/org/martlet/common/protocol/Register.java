@@ -23,7 +23,9 @@ public enum Register {
   SENT_0("Sent-0"),
   SENT_1("Sent-1"),
   SENT_2("Sent-2"),
-  SENT_3("Sent-3");
+  SENT_3("Sent-3"),
+  /// Its clock says when a mirror has brought a successor with an old date.
+  DISPLACED("Displaced");
 
   /// Those that clients set. The others are notes of mirrors.
   public static final List<Register> OF_CLIENTS = List.of(TAGS, ACL, RETENTION, LEGAL_HOLD);
@@ -83,7 +85,15 @@ public enum Register {
         || switch (this) {
           case RETENTION -> UNTIL.matcher(value).matches();
           case LEGAL_HOLD -> value.equals("ON");
-          case TAGS, ACL, RETENTION_ORIGIN, LEGAL_HOLD_ORIGIN, SENT_0, SENT_1, SENT_2, SENT_3 ->
+          case TAGS,
+              ACL,
+              RETENTION_ORIGIN,
+              LEGAL_HOLD_ORIGIN,
+              SENT_0,
+              SENT_1,
+              SENT_2,
+              SENT_3,
+              DISPLACED ->
               value.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
         };
   }

@@ -49,6 +49,8 @@ public final class Registers {
   /// The first of four, one for each mirror of the bucket.
   public static final int FIRST_SENT = 9;
 
+  public static final int DISPLACED = 13;
+
   public static final Registers NONE = new Registers(new TreeMap<>());
 
   /// The most registers of a body.

@@ -49,6 +49,14 @@ public record Subject(
                     || (!ForeignClock.is(clock) && (isQueued || !rule.added().isAfter(latest))));
   }
 
+  /// Whether a delete marker is of a kind that travels. The clock of `null` does not tell who wrote
+  /// it.
+  public boolean sends(ObjectHead marker) {
+    return marker.version().isNull()
+        ? mirror.sends(name(), MirrorRule.Option.MARKERS)
+        : mirror.sendsMarker(name(), marker.data());
+  }
+
   /// Another record of the same name.
   public Subject of(VersionId other, boolean isNew) {
     return new Subject(mirror, path, Optional.of(other), isNew);

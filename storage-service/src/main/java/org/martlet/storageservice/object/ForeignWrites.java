@@ -163,7 +163,8 @@ public final class ForeignWrites {
         target(caller, slot, allowed(caller, slot)), setting(body, kind, value), slot.clock());
   }
 
-  /// Sets one of [Register#SENT]. That is no change for mirrors to send. It checks no right.
+  /// Sets a register that clients do not see. That is no change for mirrors to send. It checks no
+  /// right.
   public void note(
       Caller caller, ObjectPath path, ObjectHead body, Register kind, String value, Timestamp clock)
       throws InterruptedException {

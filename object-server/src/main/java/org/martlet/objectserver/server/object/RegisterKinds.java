@@ -21,6 +21,7 @@ final class RegisterKinds {
       case RETENTION_ORIGIN -> Registers.RETENTION_ORIGIN;
       case LEGAL_HOLD_ORIGIN -> Registers.LEGAL_HOLD_ORIGIN;
       case SENT_0, SENT_1, SENT_2, SENT_3 -> Registers.FIRST_SENT + Register.SENT.indexOf(register);
+      case DISPLACED -> Registers.DISPLACED;
     };
   }
 

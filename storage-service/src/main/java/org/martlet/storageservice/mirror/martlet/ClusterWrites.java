@@ -213,6 +213,11 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
     foreign().decide(caller, slot(version.moment(), true), change);
   }
 
+  @Override
+  public void displace(ObjectHead body, Timestamp now) throws InterruptedException {
+    foreign().note(caller, path, body, Register.DISPLACED, "True", now);
+  }
+
   private Slot slot(Timestamp clock, boolean isVersion) {
     return new Slot(path, now -> Receiver.admitted(now, inflow.mirror()), clock, isVersion);
   }

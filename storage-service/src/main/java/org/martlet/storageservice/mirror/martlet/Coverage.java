@@ -6,7 +6,6 @@ import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.Replica;
 import org.martlet.common.mirror.SentNote;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.TagText;
@@ -29,12 +28,11 @@ record Coverage(Subject subject, ObjectHead head, Timestamp life) {
     if (head.isMarker() && (version.isNull() || clock.ticks() == version.moment().ticks())) {
       return subject
           .ruleAt(clock)
-          .filter(rule -> mirror().sendsMarker(subject.name(), clock))
+          .filter(rule -> subject.sends(head))
           .map(rule -> terms(rule, !isWalked(rule)));
     }
-    // The removal of a replica that can be locked has a foreign clock, though no import made it.
     return subject
-        .ruleAt(ForeignClock.is(clock) ? Timestamp.ofTicks(clock.ticks()) : clock)
+        .ruleAt(clock)
         .filter(
             rule -> head.isKnown() && clock.isAfter(life) && rule.has(MirrorRule.Option.REMOVALS))
         .map(rule -> terms(rule, !isWalked(rule)));

@@ -127,7 +127,7 @@ final class Delivery {
         head.isLive()
             && current.isMarker()
             && current.data().isAfter(head.data())
-            && subject.mirror().sendsMarker(subject.name(), current.data());
+            && subject.sends(current);
     return new Offer(
         subject.name(),
         records.describe(subject.version().orElseThrow(), head),

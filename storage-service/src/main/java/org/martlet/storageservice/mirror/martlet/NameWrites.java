@@ -31,4 +31,7 @@ interface NameWrites {
   /// Changes locks, with no other decision between the state and the change.
   void decide(VersionId version, Function<ObjectHead, Map<Register, String>> change)
       throws InterruptedException;
+
+  /// Keeps lifecycle rules from counting a version as noncurrent since before this moment.
+  void displace(ObjectHead body, Timestamp now) throws InterruptedException;
 }

@@ -70,7 +70,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
     return caller.may(Effect.of(Action.REPLICATE_OBJECT, path), store.containers().info(path));
   }
 
-  private static Receipt receipt(Failure failure) {
+  static Receipt receipt(Failure failure) {
     String text =
         Optional.ofNullable(failure.text()).orElse("The destination says " + failure.kind() + ".");
     if (failure instanceof KeyFailure key && key.reason() != KeyFailure.Reason.UNAVAILABLE) {

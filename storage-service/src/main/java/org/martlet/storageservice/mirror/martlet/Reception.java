@@ -22,6 +22,9 @@ final class Reception {
   /// Tombstones are kept for a day longer than a mirror needs them.
   private static final Duration SLOWEST = Duration.ofDays(1).minus(Admission.SKEW);
 
+  /// Lifecycle rules count in days, so a date within this time does not hasten them much.
+  private static final Duration RECENT = Duration.ofHours(6);
+
   /// How often a removed delete marker is replaced.
   private static final int SUBSTITUTES = 16;
 
@@ -71,6 +74,7 @@ final class Reception {
 
   private Receipt create(ObjectHead before, Payload body) throws InterruptedException {
     keepHidden();
+    displaceBelow(offer.state().clock());
     Instant looked = clock.instant();
     body.store(
         () -> {
@@ -102,7 +106,7 @@ final class Reception {
   private void run(Plan plan, ObjectHead head) throws InterruptedException {
     for (Plan.Step step : plan.steps()) {
       switch (step) {
-        case CREATE -> writes.mark(offer.state());
+        case CREATE -> mark(offer.state());
         case REMOVE -> remove(version(), head);
         case METADATA -> post(head);
         case TAGS -> writes.set(head, Register.TAGS, offer.content().register(Register.TAGS));
@@ -117,6 +121,9 @@ final class Reception {
   private void post(ObjectHead head) throws InterruptedException {
     if (head.hideAt() > 0) {
       keepHidden();
+    }
+    if (offer.content().metadata().containsKey(VersionContent.EXPIRY)) {
+      displace(head);
     }
     writes.post(version(), offer.content());
   }
@@ -146,6 +153,7 @@ final class Reception {
   private boolean choose(ObjectHead head) throws InterruptedException {
     boolean isDue = offer.state().exists() && offer.chosenAt().isAfter(head.madeCurrent());
     if (isDue) {
+      displaceBelow(offer.chosenAt());
       writes.choose(version(), offer.chosenAt());
     }
     return isDue;
@@ -166,7 +174,7 @@ final class Reception {
     for (int i = 0; i <= SUBSTITUTES; i++) {
       ObjectHead there = look(marker.version());
       if (!there.isKnown()) {
-        writes.mark(marker);
+        mark(marker);
       }
       if (!there.isKnown() || (there.isMarker() && there.data().isAfter(offer.state().clock()))) {
         return;
@@ -216,6 +224,35 @@ final class Reception {
         .bodyBelow(marker)
         .filter(below -> !offer.uncovers().equals(Optional.of(below.moment())))
         .map(below -> new Receipt(Receipt.Kind.HIDES, below.toString()));
+  }
+
+  private void mark(VersionState marker) throws InterruptedException {
+    displaceBelow(marker.clock());
+    writes.mark(marker);
+  }
+
+  /// A version is noncurrent since the date of its successor. With an old one, a source could have
+  /// the lifecycle rules here remove it at once.
+  private void displaceBelow(Timestamp successor) throws InterruptedException {
+    if (successor.toInstant().plus(RECENT).isAfter(clock.instant())) {
+      return;
+    }
+    ObjectHead current = records.look(Optional.empty());
+    if (current.isKnown()) {
+      if (current.madeCurrent().isAfter(current.data())) {
+        displace(current);
+      }
+      Optional<VersionId> below = records.bodyBelow(new VersionId(successor));
+      if (below.isPresent()) {
+        displace(look(below.get()));
+      }
+    }
+  }
+
+  private void displace(ObjectHead version) throws InterruptedException {
+    if (version.isLive()) {
+      writes.displace(version, Timestamp.of(clock.instant()));
+    }
   }
 
   private void mustBeFresh() {

@@ -1,0 +1,153 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.lifecycle.Days;
+import org.martlet.common.mirror.MirrorRule.Option;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.ManualClock;
+import org.martlet.storageservice.mirror.Compared;
+
+/// Each way in which replication could lose data, or bring it back.
+class MirrorRacesTest {
+  private final ManualClock clock = new ManualClock();
+  private final MemorySite source = new MemorySite('a', clock);
+  private final MemorySite target =
+      new MemorySite('b', InstantSource.offset(clock, Duration.ofMillis(7)));
+
+  @BeforeEach
+  void mirror() {
+    source.mirrorTo(target, Option.EXISTING, Option.MARKERS, Option.REMOVALS);
+    target.consents = true;
+  }
+
+  private void forgetTombstones() throws Exception {
+    clock.advance(Duration.ofDays(20));
+    source.walk();
+    source.reclaim(source.mirror.completeUntil());
+    target.reclaim(source.mirror.completeUntil());
+  }
+
+  @Test
+  void onlyAResyncBringsBackWhatTheDestinationHasRemoved() throws Exception {
+    VersionId version = source.put();
+    VersionId marker = source.delete();
+    source.walk();
+    target.remove(version);
+    target.remove(marker);
+    forgetTombstones();
+    source.set(version, Register.TAGS, "k=v");
+    source.walk();
+    assertThat(target.name.records).isEmpty();
+    assertThat(source.compare(Optional.of(version)).kind()).isEqualTo(Compared.Kind.MISSING);
+    source.mirror = source.mirror.withProgress(1, false, Timestamp.ZERO);
+    source.walk();
+    assertThat(target.name.versions()).containsExactly(marker, version);
+  }
+
+  @Test
+  void aSlowCopyDoesNotLandAfterItsTombstoneIsGone() throws Exception {
+    VersionId version = source.put();
+    source.send(version);
+    source.remove(version);
+    forgetTombstones();
+    target.receive(source, source.asked.getFirst());
+    assertThat(target.name.records).isEmpty();
+  }
+
+  @Test
+  void aMarkerGoesOnlyAfterTheRemovedVersionsBehindIt() throws Exception {
+    VersionId stays = source.put();
+    List<VersionId> removed = List.of(source.put(), source.put(), source.delete());
+    source.walk();
+    removed.forEach(source::remove);
+    target.name.meanwhile = () -> assertThat(target.name.shown()).isEmpty();
+    source.send(removed.getLast());
+    assertThat(target.name.versions()).containsExactly(stays);
+  }
+
+  @Test
+  void aVersionStaysHiddenIfRulesHaveRemovedItsLoneMarker() throws Exception {
+    VersionId version = source.put();
+    VersionId marker = source.delete();
+    source.send(marker);
+    target.remove(marker);
+    source.send(version);
+    assertThat(target.name.versions()).contains(version);
+    assertThat(target.name.shown()).isEmpty();
+    source.remove(marker);
+    source.send(marker);
+    assertThat(target.name.versions()).containsExactly(version);
+  }
+
+  @Test
+  void anExtendedRetentionIsAChange() throws Exception {
+    source.locks = true;
+    VersionId version = source.put();
+    source.retain(version, 1);
+    source.send(version);
+    source.retain(version, 9);
+    assertThat(source.owes(version)).isTrue();
+    source.send(version);
+    clock.advance(Duration.ofDays(5));
+    assertThat(target.name.isLocked(version)).isTrue();
+  }
+
+  @Test
+  void aLateReleaseDoesNotEndALaterHold() throws Exception {
+    source.locks = true;
+    VersionId version = source.put();
+    for (String hold : List.of("ON", "", "ON")) {
+      source.set(version, Register.LEGAL_HOLD, hold);
+      source.send(version);
+    }
+    target.receive(source, source.asked.get(1));
+    assertThat(target.name.isLocked(version)).isTrue();
+  }
+
+  @Test
+  void twoVersionsNullOfOneTickBothStayAndAreReported() throws Exception {
+    target.mirrorTo(source, Option.EXISTING, Option.REMOVALS);
+    for (MemorySite site : List.of(source, target)) {
+      site.put(VersionId.NULL, Timestamp.of(clock.instant()));
+    }
+    for (MemorySite site : List.of(source, target)) {
+      assertThat(site.walk()).containsExactly(VersionId.NULL);
+      assertThat(site.compare(Optional.of(VersionId.NULL)).kind())
+          .isEqualTo(Compared.Kind.DIFFERENT);
+    }
+  }
+
+  @Test
+  void whatLifecycleRulesDoTravelsOnlyWithRemovals() throws Exception {
+    source.mirrorTo(target, Option.MARKERS);
+    VersionId version = source.put();
+    clock.advance(Duration.ofDays(5));
+    source.hide(Days.removal(version.moment(), Days.of(clock.instant())));
+    source.walk();
+    assertThat(target.name.versions()).containsExactly(version);
+    source.mirrorTo(target, Option.EXISTING, Option.MARKERS, Option.REMOVALS);
+    source.walk();
+    assertThat(target.name.shown()).isEmpty();
+  }
+
+  @Test
+  void aNewVersionCostsTheSameBesideManyOthersAndIsNotSentBack() throws Exception {
+    target.mirrorTo(source, Option.REPLICA_CHANGES);
+    IntStream.range(0, 1000).forEach(any -> source.put());
+    VersionId version = source.put();
+    source.send(version);
+    assertThat(List.of(source.name.reads, source.asked.size(), target.name.reads)).containsOnly(1);
+    target.send(version);
+    assertThat(target.asked).isEmpty();
+  }
+}
