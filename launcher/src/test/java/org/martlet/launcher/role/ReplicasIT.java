@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Instant;
 import java.util.List;
@@ -28,10 +29,14 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
+import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.seal.CustomerKey;
 import org.martlet.storageservice.seal.Encryption;
 
 /// Replicas on three real devices, with encryption and erasure coding, as both APIs show them.
@@ -84,6 +89,22 @@ class ReplicasIT extends MirrorCase {
 
     var copied = there("PUT", "/p", "x-amz-copy-source", target.container() + "/o");
     assertThat(Replica.of(look(target, "p", header(copied, "x-amz-version-id")))).isEmpty();
+  }
+
+  @Test
+  void aMarkerIsCurrentAgainWhenTheChosenVersionIsRemoved() throws Exception {
+    pair(List.of(Option.MARKERS));
+    String first = put("o", "one");
+    String second = put("o", "two");
+    assertArrives("o", header(s3("DELETE", "/o", ""), "x-amz-version-id"));
+    send("PUT", source + "/o?version-id=" + first, "");
+    copy("o", "");
+    assertThat(get(target + "/o")).isEqualTo("one");
+    send("PUT", source + "/o?version-id=" + second, "");
+    s3("DELETE", "/o?versionId=" + second, "");
+    assertArrives("o", "");
+    assertThat(there("GET", "/o").statusCode()).isEqualTo(404);
+    assertThat(get(target)).isEmpty();
   }
 
   @Test
@@ -145,6 +166,45 @@ class ReplicasIT extends MirrorCase {
     assertThat(get(target + "/o")).isEqualTo(LARGE + BODY);
     assertThat(there("GET", "/o?partNumber=2").body()).isEqualTo(BODY);
     assertThat(there("GET", "/?uploads").body()).doesNotContain("<Upload>");
+  }
+
+  @Test
+  void simultaneousCopiesLeaveOneWholeVersion() throws Exception {
+    pair(ALL);
+    Map<String, String> ids =
+        Map.of(
+            "small",
+            put("small", BODY, "X-Object-Meta-A", "b"),
+            "coded",
+            put("coded", LARGE, "X-Object-Meta-A", "b"),
+            "parts",
+            upload("parts", BODY, BODY));
+    for (String name : ids.keySet()) {
+      FewAtOnce.each(
+          List.of(1, 2, 3),
+          3,
+          any -> { Throwable lost = catchThrowable(() -> copy(name, ids.get(name))); assertThat(lost == null || lost instanceof Failure).as("%s", lost).isTrue(); });
+      assertThat(compare(name, ids.get(name))).isEqualTo(Compared.EQUAL);
+      assertThat(get(in(target, name))).isEqualTo(get(in(source, name)));
+    }
+    assertSameVersions();
+  }
+
+  @Test
+  void aCustomersKeyMakesItFail() throws Exception {
+    pair(ALL);
+    var object =
+        new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty(), false)
+            .encrypted(Encryption.customer(new CustomerKey(new byte[CustomerKey.LENGTH])));
+    String id =
+        service
+            .layers()
+            .objects()
+            .write(caller(), in(source, "o"), object, Body.empty())
+            .at()
+            .internal();
+    assertThat(copy("o", id).reason()).contains("SSE-C");
+    assertThat(status("o", id)).isEqualTo(ReplicationStatus.FAILED);
   }
 
   @Test

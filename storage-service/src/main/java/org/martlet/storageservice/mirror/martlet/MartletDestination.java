@@ -33,7 +33,7 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
       throws SourceFault, InterruptedException {
     boolean locks = ObjectLockConfiguration.of(local.store().containers().info(bucket)).isPresent();
     Receipt receipt =
-        channel(bucket, mirror)
+        channel(caller, bucket, mirror)
             .ask(
                 new Message.Open(
                     local.inflows().idOf(caller, bucket),
@@ -52,18 +52,18 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
   @Override
   public void hold(Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since)
       throws SourceFault, InterruptedException {
-    tell(bucket, mirror, new Message.Hold(since));
+    tell(caller, bucket, mirror, new Message.Hold(since));
   }
 
   @Override
   public void release(Caller caller, ObjectPath bucket, Mirror mirror)
       throws SourceFault, InterruptedException {
-    tell(bucket, mirror, new Message.Release());
+    tell(caller, bucket, mirror, new Message.Release());
   }
 
-  private void tell(ObjectPath bucket, Mirror mirror, Message.Ask ask)
+  private void tell(Caller caller, ObjectPath bucket, Mirror mirror, Message.Ask ask)
       throws SourceFault, InterruptedException {
-    Receipt receipt = channel(bucket, mirror).ask(ask);
+    Receipt receipt = channel(caller, bucket, mirror).ask(ask);
     if (receipt.kind() == Receipt.Kind.REFUSED) {
       throw new SourceFault(SourceFault.Kind.REFUSED, receipt.text());
     }
@@ -90,17 +90,17 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
     ReplicaStore store = local.store();
     return new Delivery(
         new LocalVersions(store.layers().foreign(), store.containers(), caller, subject.path()),
-        channel(subject.bucket(), subject.mirror()),
+        channel(caller, subject.bucket(), subject.mirror()),
         store.containers().info(subject.path()).life(),
         store.clock());
   }
 
-  private Channel channel(ObjectPath bucket, Mirror mirror) {
+  private Channel channel(Caller caller, ObjectPath bucket, Mirror mirror) {
     return (ask, body) -> {
       try (body) {
         Peer peer =
             mirror.target().remote().isEmpty()
-                ? within(ObjectPath.container(bucket.account(), mirror.target().bucket()))
+                ? within(caller, ObjectPath.container(bucket.account(), mirror.target().bucket()))
                 : peers.of(bucket, mirror.target());
         var message =
             new Message(mirror.id(), bucket.account(), String.valueOf(bucket.container()), ask);
@@ -115,11 +115,11 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
     };
   }
 
-  private Peer within(ObjectPath target) {
+  private Peer within(Caller caller, ObjectPath target) {
     return (message, body) -> {
       try {
         return local.receive(
-            new ClusterCaller(UUID.randomUUID().toString(), local.store().clock().instant()),
+            new ClusterCaller(caller.transactionId(), local.store().clock().instant()),
             target,
             message,
             body);

@@ -130,6 +130,7 @@ final class SimulatedSites {
   private Set<VersionId> walk() throws SourceFault, InterruptedException {
     Set<VersionId> refused = new HashSet<>();
     for (MemorySite site : senders) {
+      clock.advance(Duration.ofHours(1));
       refused.addAll(site.walk());
     }
     return refused;
