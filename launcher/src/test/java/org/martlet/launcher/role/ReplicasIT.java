@@ -183,7 +183,10 @@ class ReplicasIT extends MirrorCase {
       FewAtOnce.each(
           List.of(1, 2, 3),
           3,
-          any -> { Throwable lost = catchThrowable(() -> copy(name, ids.get(name))); assertThat(lost == null || lost instanceof Failure).as("%s", lost).isTrue(); });
+          any -> {
+            Throwable lost = catchThrowable(() -> copy(name, ids.get(name)));
+            assertThat(lost == null || lost instanceof Failure).as("%s", lost).isTrue();
+          });
       assertThat(compare(name, ids.get(name))).isEqualTo(Compared.EQUAL);
       assertThat(get(in(target, name))).isEqualTo(get(in(source, name)));
     }

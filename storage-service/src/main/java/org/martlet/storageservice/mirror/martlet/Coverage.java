@@ -6,17 +6,18 @@ import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.Replica;
 import org.martlet.common.mirror.SentNote;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.TagText;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.Subject;
 
 /// What a mirror's rules and notes say about one record. It is pure.
-///
-/// @param life when the last bucket of this name was deleted
-record Coverage(Subject subject, ObjectHead head, Timestamp life) {
+record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
   /// Empty if the record does not travel.
   Optional<Offer.Terms> terms() {
     if (head.isLive()) {
@@ -34,14 +35,24 @@ record Coverage(Subject subject, ObjectHead head, Timestamp life) {
     return subject
         .ruleAt(clock)
         .filter(
-            rule -> head.isKnown() && clock.isAfter(life) && rule.has(MirrorRule.Option.REMOVALS))
+            rule ->
+                head.isKnown()
+                    && clock.isAfter(bucket.life())
+                    && rule.has(MirrorRule.Option.REMOVALS))
         .map(rule -> terms(rule, !isWalked(rule)));
   }
 
   /// Whether a walk has sent this delete marker, which has no register for a note.
   private boolean isWalked(MirrorRule rule) {
-    return !subject.isQueued()
+    return !(subject.isQueued() && takesOldClocks())
         && mirror().completeUntil().isAfter(Timestamp.max(head.data(), rule.added()));
+  }
+
+  /// Otherwise, an entry with an old clock has merely waited for long.
+  private boolean takesOldClocks() {
+    return (ForeignClock.is(head.data()) && BucketImport.of(bucket).isPresent())
+        || bucket.mirrors().inflows().stream()
+            .anyMatch(inflow -> !inflow.bucketId().equals(mirror().targetId()));
   }
 
   private Optional<Offer.Terms> ofBody() {

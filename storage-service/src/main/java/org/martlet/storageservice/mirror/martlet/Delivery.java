@@ -9,6 +9,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.mirror.Compared;
@@ -36,20 +37,18 @@ final class Delivery {
   private final NameRecords records;
   private final Channel channel;
   private final InstantSource clock;
-  private final Timestamp life;
+  private final ContainerInfo bucket;
   private final Timestamp lookedAt;
   private final ObjectHead current;
   private long bytes;
 
   /// Reads the name's current version.
-  ///
-  /// @param life when the last bucket of this name was deleted
-  Delivery(NameRecords records, Channel channel, Timestamp life, InstantSource clock)
+  Delivery(NameRecords records, Channel channel, ContainerInfo bucket, InstantSource clock)
       throws InterruptedException {
     this.records = records;
     this.channel = channel;
     this.clock = clock;
-    this.life = life;
+    this.bucket = bucket;
     this.lookedAt = Timestamp.of(clock.instant());
     this.current = records.look(Optional.empty());
   }
@@ -83,7 +82,7 @@ final class Delivery {
 
   private Sent send(Subject subject, ObjectHead head, Timestamp chosenAt)
       throws SourceFault, InterruptedException {
-    var coverage = new Coverage(subject, head, life);
+    var coverage = new Coverage(subject, head, bucket);
     Optional<Offer.Terms> terms = coverage.terms();
     if (terms.isEmpty() || (coverage.isSettled() && chosenAt.equals(Timestamp.ZERO))) {
       return Sent.NOTHING;
@@ -185,7 +184,7 @@ final class Delivery {
 
   private boolean isRemovedThere(Subject subject, ObjectHead head, Offer.Terms terms)
       throws SourceFault, InterruptedException {
-    if (new Coverage(subject, head, life).terms().isEmpty()) {
+    if (new Coverage(subject, head, bucket).terms().isEmpty()) {
       return false;
     }
     Receipt.Kind answer =
@@ -205,7 +204,7 @@ final class Delivery {
     boolean isOfName = asked.version().isEmpty();
     Subject subject = isOfName ? asked.of(current.version(), false) : asked;
     ObjectHead head = look(subject.version().orElseThrow());
-    Optional<Offer.Terms> terms = new Coverage(subject, head, life).terms();
+    Optional<Offer.Terms> terms = new Coverage(subject, head, bucket).terms();
     if (terms.isEmpty() || (isOfName && !head.isLive() && !head.isMarker())) {
       return Compared.EQUAL;
     }

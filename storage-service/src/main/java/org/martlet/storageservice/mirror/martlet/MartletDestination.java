@@ -2,7 +2,6 @@ package org.martlet.storageservice.mirror.martlet;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
-import java.util.UUID;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
@@ -91,7 +90,7 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
     return new Delivery(
         new LocalVersions(store.layers().foreign(), store.containers(), caller, subject.path()),
         channel(caller, subject.bucket(), subject.mirror()),
-        store.containers().info(subject.path()).life(),
+        store.containers().info(subject.path()),
         store.clock());
   }
 

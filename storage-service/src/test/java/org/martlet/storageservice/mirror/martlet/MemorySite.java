@@ -197,7 +197,7 @@ final class MemorySite {
   }
 
   private Delivery delivery() throws InterruptedException {
-    return new Delivery(name, line, Timestamp.ZERO, name.clock);
+    return new Delivery(name, line, SETTINGS, name.clock);
   }
 
   /// @return what the destination refuses

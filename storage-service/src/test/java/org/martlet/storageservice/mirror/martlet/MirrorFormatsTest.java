@@ -44,9 +44,6 @@ class MirrorFormatsTest {
             .set("origin", replica.register(Register.RETENTION_ORIGIN))
             .set("message", Json.text(source.message(source.asked.getFirst())))
             .set("receipt", Json.text(Receipt.CHANGED));
-    MirrorSettings.order(source.mirror)
-        .addAll(written)
-        .forEach((n, v) -> System.out.println("GOLD " + n + ": " + v));
 
     Headers golden = new Headers();
     Resources.readLines(Resources.getResource("golden/mirror.txt"), UTF_8).stream()

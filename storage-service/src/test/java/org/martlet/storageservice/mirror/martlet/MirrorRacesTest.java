@@ -46,6 +46,7 @@ class MirrorRacesTest {
     target.remove(marker);
     forgetTombstones();
     source.set(version, Register.TAGS, "k=v");
+    source.send(marker);
     source.walk();
     assertThat(target.name.records).isEmpty();
     assertThat(source.compare(Optional.of(version)).kind()).isEqualTo(Compared.Kind.MISSING);

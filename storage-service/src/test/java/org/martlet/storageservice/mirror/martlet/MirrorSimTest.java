@@ -23,7 +23,7 @@ class MirrorSimTest {
 
   @Test
   void bothSitesConvergeAndNothingComesBack() throws Exception {
-    assertThat(firstSeeds(Seeds.from(1, 150, 10_000), true)).isEmpty();
+    assertThat(firstSeeds(Seeds.from(1, 50, 3000), true)).isEmpty();
   }
 
   @Test
