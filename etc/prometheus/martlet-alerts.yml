@@ -325,7 +325,7 @@ groups:
 
       - alert: MartletExpirerBehind
         expr: |
-          max_over_time(martlet_service_errors[3h]) > 0
+          max_over_time(martlet_service_errors{service!="mirror queues"}[3h]) > 0
           or (time() - (martlet_service_last_pass_timestamp_seconds > 0) > martlet_service_interval_seconds * 2 + 86400
             unless increase(martlet_service_done_total{service="transitions"}[6h]) > 0)
         for: 1h

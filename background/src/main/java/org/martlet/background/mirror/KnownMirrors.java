@@ -1,6 +1,7 @@
 package org.martlet.background.mirror;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.Comparators;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Multiset;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 ///   gap.
 /// - Threads: any; blocks while it reads.
 final class KnownMirrors {
+  /// How long a long list is used. A short one is read more often, up to once a second.
   static final Duration FRESH = Duration.ofSeconds(20);
 
   private static final Logger LOG = LoggerFactory.getLogger(KnownMirrors.class);
@@ -40,12 +42,12 @@ final class KnownMirrors {
   private final Set<QueueId> gaps = ConcurrentHashMap.newKeySet();
   private ImmutableListMultimap<ObjectPath, QueueId> byBucket = ImmutableListMultimap.of();
   private Optional<Timestamp> firstBegun = Optional.empty();
-  private long tried;
+  private long due;
 
   KnownMirrors(MirrorList list, Ticker ticker) {
     this.list = list;
     this.ticker = ticker;
-    this.tried = ticker.read() - FRESH.toNanos();
+    this.due = ticker.read();
   }
 
   /// The queues for a change that follows at once.
@@ -78,9 +80,10 @@ final class KnownMirrors {
   }
 
   private void refresh() {
-    if (ticker.read() - tried < FRESH.toNanos()) {
+    if (ticker.read() - due < 0) {
       return;
     }
+    Duration good = FRESH;
     try {
       // Failed attempts to add a mirror leave entries for a while, and a change names few queues.
       var now = ImmutableListMultimap.<ObjectPath, QueueId>builder();
@@ -99,11 +102,12 @@ final class KnownMirrors {
       byBucket = now.build();
       firstBegun = all.stream().map(Mirrors.Listed::begun).min(Comparator.naturalOrder());
       changed.clear();
+      good = Comparators.min(FRESH, Duration.ofSeconds(1 + all.size() / 100));
     } catch (Failure e) {
       LOG.debug("the list of mirrors cannot be read: {}", e.getMessage());
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
-    tried = ticker.read();
+    due = ticker.read() + good.toNanos();
   }
 }
