@@ -228,6 +228,7 @@ public final class Console implements HttpHandler {
         .set("Cache-Control", "private, no-cache")
         .remove("X-Container-Meta-Temp-URL-Key")
         .remove("X-Container-Meta-Temp-URL-Key-2")
+        .remove("X-Container-Sync-Key")
         .remove("X-Account-Meta-Temp-URL-Key")
         .remove("X-Account-Meta-Temp-URL-Key-2");
     return response;

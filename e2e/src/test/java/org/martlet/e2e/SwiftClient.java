@@ -90,6 +90,17 @@ public final class SwiftClient {
     return send("PUT", path, BodyPublishers.ofByteArray(body), headers);
   }
 
+  /// Asks the same proxy for something that Martlet lacks, and answers with 501.
+  public HttpResponse<byte[]> unsupported() throws IOException {
+    return at(URI.create(storageUrl).resolve("/").toString())
+        .send(
+            "POST",
+            "",
+            BodyPublishers.ofString("Action=AssumeRoleWithSAML&Version=2011-06-15"),
+            "Content-Type",
+            "application/x-www-form-urlencoded");
+  }
+
   /// Creates a container; fails unless it is there afterwards.
   public void createContainer(String name) throws IOException {
     int status = put("/" + name, new byte[0]).statusCode();

@@ -134,9 +134,7 @@ class TwoProxiesIT {
     String refused = failed.headers().firstValue("X-Trans-Id").orElseThrow();
     SwiftClient client = tester(other);
     client.createContainer("c");
-    assertThat(client.post("/c", "X-Container-Sync-To", "x").statusCode())
-        .as("no failure of the server")
-        .isEqualTo(501);
+    assertThat(client.unsupported().statusCode()).as("no failure of the server").isEqualTo(501);
     String addresses = "[\"%s\", \"%s\"]".formatted(address(one), address(other));
     JsonNode proxies =
         run(

@@ -17,6 +17,7 @@ import org.martlet.cli.encryption.EncryptionCommand;
 import org.martlet.cli.imports.ImportCommands;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.plan.PlanCommand;
+import org.martlet.cli.remote.RealmCommand;
 import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.restore.RestoreBucketCommand;
 import org.martlet.cli.ring.RingCommand;
@@ -155,6 +156,7 @@ public final class Martlet implements Runnable {
             new KeysCommand(),
             new PoliciesCommand(),
             new ApplyFileCommand(),
+            new RealmCommand(),
             new RemoteCommand(),
             new ImportCommands(),
             new RestoreBucketCommand(),

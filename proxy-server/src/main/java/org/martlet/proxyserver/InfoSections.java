@@ -1,9 +1,12 @@
 package org.martlet.proxyserver;
 
+import com.google.common.collect.Maps;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -14,15 +17,24 @@ import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
 import org.martlet.proxyserver.swift.rules.NameCheck;
 import org.martlet.proxyserver.swift.rules.RateLimits;
+import org.martlet.remote.sync.Realm;
 import org.martlet.storageservice.container.SymlinkFailure;
 import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.sync.Realms;
 
 /// The content of `/info`: the limits in force, and only existing features.
 final class InfoSections {
+  /// `/info` answers also while the storage servers do not.
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+
   private InfoSections() {}
 
   static Map<String, Object> of(
-      ProxyServerConfig config, StoragePolicies policies, ScopeKeys keys, String version) {
+      ProxyServerConfig config,
+      StoragePolicies policies,
+      ScopeKeys keys,
+      Realms realms,
+      String version) {
     Map<String, Object> swift = new LinkedHashMap<>();
     swift.put("version", version);
     swift.put("policies", policies(policies));
@@ -39,6 +51,9 @@ final class InfoSections {
     rules(sections, config.rules());
     sections.put("account_quotas", Map.of());
     sections.put("container_quotas", Map.of());
+    sections.put(
+        "container_sync",
+        Map.of("realms", Maps.transformValues(realms.known(PATIENCE), InfoSections::realm)));
     if (config.versionedWrites().allowVersionedWrites()) {
       sections.put(
           "versioned_writes",
@@ -61,6 +76,13 @@ final class InfoSections {
       sections.put("s3api", s3(config.s3().encryptedDisks()));
     }
     return sections;
+  }
+
+  private static Map<String, Object> realm(Realm realm) {
+    Map<String, Object> clusters = new TreeMap<>();
+    realm.clusters().keySet().forEach(name -> clusters.put(name, Map.of()));
+    realm.current().ifPresent(name -> clusters.put(name, Map.of("current", true)));
+    return Map.of("clusters", clusters);
   }
 
   private static Map<String, Object> s3(boolean hasEncryptedDisks) {

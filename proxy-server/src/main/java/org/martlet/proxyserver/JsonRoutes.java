@@ -36,6 +36,7 @@ import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.ImportRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
 import org.martlet.proxyserver.jobs.RestoreRequests;
+import org.martlet.proxyserver.remote.RealmRequests;
 import org.martlet.proxyserver.remote.RemoteRequests;
 import org.martlet.proxyserver.remote.SourceRequests;
 import org.martlet.proxyserver.swift.Gatekeeper;
@@ -68,6 +69,7 @@ final class JsonRoutes {
     GivenNames names = new GivenNames(access.users()::accountPrefixes, config.constraints());
     routes.addAll(ClusterRoutes.of(process.cluster(), services, reloadable.rules(), names));
     routes.addAll(new SourceRequests(services).routes());
+    routes.addAll(new RealmRequests(services.realms(), names).routes());
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     routes.addAll(new TraceRequests(process.tracer()).routes());
     routes.addAll(

@@ -18,6 +18,9 @@ import org.martlet.proxyserver.swift.RenameController;
 import org.martlet.proxyserver.swift.Router;
 import org.martlet.proxyserver.swift.SelectorCheck;
 import org.martlet.proxyserver.swift.SwiftCors;
+import org.martlet.proxyserver.swift.SyncAuthentication;
+import org.martlet.proxyserver.swift.SyncReceiver;
+import org.martlet.proxyserver.swift.SyncToController;
 import org.martlet.proxyserver.swift.VersionController;
 import org.martlet.proxyserver.swift.access.FormPost;
 import org.martlet.proxyserver.swift.access.TempUrlKeys;
@@ -37,6 +40,7 @@ import org.martlet.storageservice.container.CachedInfo;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.rights.ContainerAcl;
+import org.martlet.storageservice.sync.SyncedWrites;
 import org.martlet.storageservice.wiring.ClusterSettings;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -71,12 +75,19 @@ final class SwiftApi {
         new ListEndpoints(rules.endpoints(), services.storage()::placeAny, cache),
         new QuotedEtags(cache, api.quotedEtags(), process.clock()),
         new InfoPage(
-            () -> InfoSections.of(config, cluster.policies(), services.keys(), process.version()),
+            () ->
+                InfoSections.of(
+                    config,
+                    cluster.policies(),
+                    services.keys(),
+                    services.realms(),
+                    process.version()),
             api.exposeInfo(),
             api.adminKey().reveal(),
             process.clock()),
         new SwiftCors(cache, api.cors())::showRefusals,
         new SelectorCheck(),
+        containerSync(config, reloadable, access, services),
         new TempUrls(config.access().tempUrl(), keys, process.clock()),
         new FormPost(config.access().formDigests(), keys, requests),
         new CrossDomainPolicy(api.crossDomainPolicy()),
@@ -88,6 +99,28 @@ final class SwiftApi {
         reloadable.rules().names()::handleNewNames,
         reloadable.rules().rates(),
         new StaticWeb(cache, requests));
+  }
+
+  /// Requests of container sync pass only the operator's rules, and no other feature.
+  private static Filter containerSync(
+      ProxyServerConfig config,
+      Reloadable reloadable,
+      AccessControl access,
+      StorageService services) {
+    ObjectLayers layers = services.layers();
+    OperatorRules rules = reloadable.rules();
+    SyncReceiver receiver =
+        new SyncReceiver(
+            new SyncedWrites(layers.objects(), layers.foreign(), services.access()),
+            new ManifestUpload(layers.large(), config.largeObjects(), layers.heap())::withStored,
+            config.constraints());
+    return new SyncAuthentication(
+        services.realms(),
+        services.cache(),
+        Filter.chain(
+            List.of(
+                rules.readOnly(), access.filter(), rules.names()::handleNewNames, rules.rates()),
+            receiver));
   }
 
   /// The router behind the filters.
@@ -110,17 +143,21 @@ final class SwiftApi {
             cluster.policies(),
             constraints,
             config.clientApi().allowAccountManagement()),
-        new PolicyChangeController(
-            new ContainerController(
-                services.containersWithSources(),
-                listings,
-                cluster.policies(),
-                constraints,
-                ContainerAcl::clean,
-                config.versionedWrites().allowVersionedWrites(),
-                layers.versions()::canBeKept,
-                services.foreignIds()),
-            services.bucketStorage(moves)),
+        new SyncToController(
+            new PolicyChangeController(
+                new ContainerController(
+                    services.containersWithSources(),
+                    listings,
+                    cluster.policies(),
+                    constraints,
+                    ContainerAcl::clean,
+                    config.versionedWrites().allowVersionedWrites(),
+                    layers.versions()::canBeKept,
+                    services.foreignIds()),
+                services.bucketStorage(moves)),
+            services.containers(),
+            services.realms(),
+            services.mirrors()),
         new RenameController(
             new VersionController(
                 new LargeObjectController(

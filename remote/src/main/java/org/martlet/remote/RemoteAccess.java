@@ -151,7 +151,8 @@ public record RemoteAccess(
     }
   }
 
-  private static void checkText(String what, String text) {
+  /// @throws IllegalArgumentException unless it is one line of a bounded length
+  public static void checkText(String what, String text) {
     require(
         !text.isEmpty()
             && text.getBytes(UTF_8).length <= MAX_TEXT

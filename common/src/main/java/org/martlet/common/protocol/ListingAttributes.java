@@ -114,6 +114,9 @@ public final class ListingAttributes {
   /// The beginning of the names of an account's quotas.
   public static final String ACCOUNT_QUOTA = ACCOUNT + "Quota-";
 
+  /// The secret that both containers of a container sync have. With it, a container receives.
+  public static final String SYNC_KEY = "X-Container-Sync-Key";
+
   private ListingAttributes() {}
 
   /// Whether a header has system metadata of a container or an account.

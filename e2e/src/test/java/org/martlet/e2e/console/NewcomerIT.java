@@ -138,7 +138,7 @@ class NewcomerIT extends AdminCase {
   private void theLogHasTheServerErrors() throws IOException {
     SwiftClient owner = server.client();
     owner.createContainer("logged");
-    HttpResponse<?> unsupported = owner.post("/logged", "X-Container-Sync-To", "elsewhere");
+    HttpResponse<?> unsupported = owner.unsupported();
     assertThat(unsupported.statusCode()).isEqualTo(501);
     // Without a majority, the pages' own requests would fail, too.
     browser.go("about:blank");

@@ -50,7 +50,7 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 @Tag("import")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImportRunIT {
-  private static final String CONFIG =
+  static final String CONFIG =
       """
       [encryption]
       key = "file/default"
@@ -137,7 +137,7 @@ class ImportRunIT {
     putInParts(s3, bucket, (5 << 20) + 7);
   }
 
-  private static void putInParts(S3Client s3, String bucket, int first) {
+  static void putInParts(S3Client s3, String bucket, int first) {
     String upload =
         s3.createMultipartUpload(
                 begin -> begin.bucket(bucket).key("parts").contentType("text/x-parts"))

@@ -1,8 +1,12 @@
 package org.martlet.e2e.sources;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.remote.RemoteAccess;
 
@@ -22,12 +26,28 @@ public final class RealSwift extends RealStore {
         ports.get(1),
         Map.of(),
         installed("/usr/bin/memcached") + " -u nobody -l 127.0.0.1 -p " + ports.get(1));
-    run(
-        ports.getFirst(),
-        Map.of(),
-        "/usr/bin/python3 -I src/test/resources/sources/swift.py "
-            + work
-            + " %d %d %d %d %d".formatted(ports.subList(0, 5).toArray()));
+    run(ports.getFirst(), Map.of(), command());
+  }
+
+  private String command() {
+    return "/usr/bin/python3 -I src/test/resources/sources/swift.py "
+        + work
+        + " %d %d %d %d %d".formatted(ports.subList(0, 5).toArray());
+  }
+
+  /// Runs one pass of the container-sync daemon. Its realms are in `container-sync-realms.conf` of
+  /// the directory.
+  ///
+  /// @param authority that it trusts
+  /// @return its log
+  public String sync(Path authority) {
+    try (MartletProcess daemon =
+        MartletProcess.start(
+            Map.of("SYNC", "once", "SSL_CERT_FILE", authority.toString(), "no_proxy", "*"),
+            List.of(command().split(" ")))) {
+      assertThat(daemon.exitCode()).as(daemon.output()).isZero();
+      return daemon.output();
+    }
   }
 
   @Override

@@ -84,7 +84,7 @@ class RemotesIT {
     assertThat(target.client().list("live")).isEmpty();
   }
 
-  private static String martlet(Tenant tenant, String... arguments) {
+  static String martlet(Tenant tenant, String... arguments) {
     var login =
         Map.of("ST_AUTH", tenant.url() + "/auth/v1.0", "ST_USER", "admin:admin", "ST_KEY", "admin");
     try (MartletProcess command = MartletProcess.start(login, arguments)) {

@@ -19,7 +19,7 @@ final class AuditedEffects {
   /// Those whose values are certainly no secret. Metadata can be one, and TempURL keys are.
   private static final Pattern SHOWN =
       Pattern.compile(
-          "x-container-(read|write)|x-account-access-control|x-(change-)?storage-policy"
+          "x-container-(read|write|sync-to)|x-account-access-control|x-(change-)?storage-policy"
               + "|x-(account|container)-(meta-)?quota-(bytes|count)(-policy-.*)?"
               + "|x-versions-enabled|x-(versions|history)-location"
               + "|x-amz-(acl|grant-(read|write|read-acp|write-acp|full-control)|object-ownership)"

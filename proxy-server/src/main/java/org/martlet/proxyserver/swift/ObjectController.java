@@ -125,7 +125,7 @@ public final class ObjectController implements Controller {
     return request.query().get("multipart-manifest").filter("get"::equals).isPresent();
   }
 
-  private static Response forClient(RequestContext request, Found found) {
+  static Response forClient(RequestContext request, Found found) {
     int status = status(found);
     if (!found.isContent()) {
       found.discard();

@@ -143,7 +143,7 @@ final class ObjectCopier {
   private static void link(RequestContext request, ObjectPath to, Headers kept, long length) {
     Headers described = new Headers();
     if (!isFresh(request) || !request.headers().contains(SymlinkHeaders.TARGET)) {
-      Symlink.of(kept).ifPresent(link -> SymlinkHeaders.show(link, described));
+      Symlink.of(kept).ifPresent(link -> link.showIn(described));
     }
     request.headers().forEach(described::set);
     Optional<Symlink> link = SymlinkHeaders.asked(described, to);

@@ -48,7 +48,7 @@ public final class Router implements Filter.Next {
   public Response handle(RequestContext request) throws IOException, InterruptedException {
     ObjectPath path = parse(request.rawPath());
     request.route(path);
-    MissingFeatures.refuse(request);
+
     try {
       return answer(request, controller(path));
     } catch (Failure failure) {

@@ -45,6 +45,14 @@ public final class SwiftEncryption {
     return copy.encrypted(staysInAccount ? source.encryption() : Encryption.SERVER_KEY);
   }
 
+  /// The same for an object of another cluster, which knows none of the keys here.
+  NewObject ofSync(boolean wasEncrypted, ObjectPath to, NewObject wanted) {
+    NewObject copy = ofUpload(to, wanted);
+    return !wasEncrypted || copy.bucket().isPresent() || hasDefault(to)
+        ? copy
+        : copy.encrypted(Encryption.SERVER_KEY);
+  }
+
   private boolean hasDefault(ObjectPath path) {
     return BucketEncryption.of(access.containerOf(path)).mode() != BucketEncryption.Mode.NONE;
   }

@@ -20,7 +20,7 @@ import org.martlet.storageservice.object.Symlink;
 
 /// Reads and writes the headers for symlinks.
 final class SymlinkHeaders {
-  static final String TARGET = "X-Symlink-Target";
+  static final String TARGET = Symlink.SHOWN_AS;
   static final String NO_BODY = "Symlink requests require a zero byte body";
   private static final String ACCOUNT = TARGET + "-Account";
   private static final String ETAG = TARGET + "-Etag";
@@ -59,6 +59,27 @@ final class SymlinkHeaders {
     return Optional.of(link);
   }
 
+  /// The same for container sync. A static link brings its target's size, since the target may come
+  /// later.
+  static Optional<Symlink> synced(Headers headers, ObjectPath at) {
+    Optional<Symlink> asked = asked(headers, at);
+    if (asked.flatMap(Symlink::etag).isEmpty()) {
+      return asked;
+    }
+    String bytes = headers.getOr(BYTES, "");
+    if (!bytes.matches("[0-9]{1,18}")) {
+      throw ApiException.badRequest("Bad " + BYTES + " format");
+    }
+    return asked.map(
+        link ->
+            new Symlink(
+                link.account(),
+                link.container(),
+                link.object(),
+                link.etag(),
+                OptionalLong.of(Long.parseLong(bytes))));
+  }
+
   /// @throws ApiException 400 for a link at this path that would lead to itself
   private static void checkTarget(Symlink link, ObjectPath at) {
     if (link.from(at).equals(at)) {
@@ -95,18 +116,11 @@ final class SymlinkHeaders {
     if (!found.path().equals(asked)) {
       answer.set("Content-Location", location(found.path()));
     }
-    Symlink.of(found.attributes()).ifPresent(link -> show(link, answer));
+    Symlink.of(found.attributes()).ifPresent(link -> link.showIn(answer));
     String version = ObjectVersions.nameIn(found.attributes());
     if (!version.equals(ObjectVersions.UNVERSIONED)) {
       answer.set(VersionController.VERSION, version);
     }
-  }
-
-  static void show(Symlink link, Headers answer) {
-    answer.set(TARGET, PercentCoding.encodePath(link.container() + "/" + link.object()));
-    link.account().ifPresent(account -> answer.set(ACCOUNT, PercentCoding.encodePath(account)));
-    link.etag().ifPresent(etag -> answer.set(ETAG, etag));
-    link.bytes().ifPresent(bytes -> answer.set(BYTES, bytes));
   }
 
   /// @throws ApiException 400 for a POST that would change a link's target

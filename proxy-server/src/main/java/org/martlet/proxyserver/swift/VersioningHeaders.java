@@ -41,6 +41,7 @@ final class VersioningHeaders {
       return;
     }
     ContainerInfo container = containers.info(request.path());
+    ContainerVersioning.mustBePossible(container);
     boolean isWanted = RequestFlags.isTrue(request.headers(), ENABLED);
     if (isWanted && setsArchive) {
       throw bothKinds();

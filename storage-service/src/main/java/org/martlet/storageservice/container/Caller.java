@@ -1,7 +1,9 @@
 package org.martlet.storageservice.container;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 
 /// The user for whom an operation runs. The operation declares each [Effect] that it has, also on
 /// objects that a link, a manifest or a copy refers to.
@@ -70,6 +72,11 @@ public interface Caller {
   /// Whether the caller writes only copies that a deletion needs. Full devices take those.
   default boolean writesForDeletion() {
     return false;
+  }
+
+  /// The clock of the caller's PUT or DELETE, if another cluster has chosen it.
+  default Optional<Timestamp> givenClock() {
+    return Optional.empty();
   }
 
   /// The origin of the caller's changes, for events.

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.large;
 
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.node.ObjectNode;
@@ -24,6 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// Writes and reads stored manifests. The JSON is the same as Swift's, byte for byte, since
 /// containers count its length. Only parts of uploads have a `checksum`, which Swift does not know.
 public final class ManifestFormat {
+  private static final int MAX_FIELDS = 32;
   private static final ObjectReader ENTRIES = Json.MAPPER.readerFor(ObjectNode.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS", Locale.ROOT);
@@ -144,6 +148,25 @@ public final class ManifestFormat {
       } catch (JacksonException e) {
         throw unreadable(e);
       }
+    }
+
+    /// For a text that this cluster has not written. It must be a list of flat entries with few
+    /// fields, so that none takes much more memory than its text.
+    public static Entries ofStranger(byte[] json) throws HttpFault {
+      try (JsonParser tokens = Json.MAPPER.createParser(json)) {
+        boolean isFlat = tokens.nextToken() == JsonToken.START_ARRAY;
+        while (isFlat && tokens.nextToken() == JsonToken.START_OBJECT) {
+          for (int fields = 0; isFlat && tokens.nextName() != null; fields++) {
+            isFlat = fields < MAX_FIELDS && tokens.nextToken().isScalarValue();
+          }
+        }
+        if (!isFlat || !tokens.hasToken(JsonToken.END_ARRAY) || tokens.nextToken() != null) {
+          throw new IllegalArgumentException("it is no list of entries");
+        }
+      } catch (JacksonException | IllegalArgumentException e) {
+        throw unreadable(e);
+      }
+      return new Entries(new ByteArrayInputStream(json));
     }
 
     /// The next entry; empty after the last.

@@ -76,6 +76,19 @@ public final class References {
     }
   }
 
+  /// Returns if the caller may store a manifest whose segments nobody has read.
+  public void mustAllow(Caller caller, ObjectPath path, Manifest manifest)
+      throws InterruptedException {
+    Walk walk = new Walk(writer(caller, path));
+    for (ManifestEntry entry : manifest.entries()) {
+      if (entry instanceof ManifestEntry.Segment one) {
+        walk.segment(
+            path.account(), new SegmentNames.Name(one.container(), one.object(), one.isLarge()));
+      }
+    }
+    walk.finish();
+  }
+
   /// Returns if the caller may read all that an object leads to.
   void mustBeReadable(Caller caller, ObjectPath path) throws InterruptedException {
     Walk walk = new Walk(caller);

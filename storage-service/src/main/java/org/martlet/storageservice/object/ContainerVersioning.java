@@ -2,9 +2,11 @@ package org.martlet.storageservice.object;
 
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Failure;
 
 /// Reads and sets whether a container keeps all versions of its objects.
 public final class ContainerVersioning {
@@ -20,6 +22,16 @@ public final class ContainerVersioning {
       return Versioning.NEVER;
     }
     return value.equals("true") ? Versioning.ON : Versioning.SUSPENDED;
+  }
+
+  /// Returns unless container sync sends the container's objects: it knows no versions.
+  public static void mustBePossible(ContainerInfo container) {
+    if (container.mirrors().all().stream()
+        .anyMatch(mirror -> mirror.target().kind() == MirrorTarget.Kind.SWIFT)) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "Cannot enable object versioning on a container configured as source of container syncing.");
+    }
   }
 
   /// Adds the attributes that set a container's versioning.

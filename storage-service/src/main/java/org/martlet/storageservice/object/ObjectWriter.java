@@ -243,6 +243,10 @@ public final class ObjectWriter {
   Deleted delete(ObjectTarget target, Optional<WriteCondition> condition)
       throws InterruptedException {
     Delete delete = new Delete(target.versioning());
+    if (target.copyAt().isPresent()) {
+      copy(target, delete, target.copyAt().get());
+      return Deleted.WITHOUT_MARKER;
+    }
     if (condition.isEmpty()) {
       return deleted(change(target, delete, target.deletionEvent()));
     }

@@ -225,6 +225,6 @@ public final class PlainObjects implements Objects {
         false,
         caller.writesForDeletion(),
         BucketImport.floorOf(container),
-        Optional.empty());
+        caller.givenClock());
   }
 }

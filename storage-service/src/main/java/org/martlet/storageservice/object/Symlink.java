@@ -30,6 +30,8 @@ public record Symlink(
     Optional<String> etag,
     @OrEmpty OptionalLong bytes) {
 
+  public static final String SHOWN_AS = "X-Symlink-Target";
+
   private static final String LISTED_AS = "symlink_target";
   private static final String OF_NOTHING = Md5.hex(new byte[0]);
 
@@ -71,6 +73,14 @@ public record Symlink(
     put(attributes, Attributes.SYMLINK_ETAG, etag);
     put(attributes, Attributes.SYMLINK_BYTES, optional(bytes).map(String::valueOf));
     return attributes.set(Attributes.LISTED_ETAG, listed(attributes));
+  }
+
+  /// Adds the headers by which Swift's API describes it.
+  public void showIn(Headers headers) {
+    headers.set(SHOWN_AS, PercentCoding.encodePath(container + "/" + object));
+    account.ifPresent(name -> headers.set(SHOWN_AS + "-Account", PercentCoding.encodePath(name)));
+    etag.ifPresent(tag -> headers.set(SHOWN_AS + "-Etag", tag));
+    bytes.ifPresent(length -> headers.set(SHOWN_AS + "-Bytes", length));
   }
 
   private static void put(Headers attributes, String name, Optional<String> value) {

@@ -22,6 +22,7 @@ import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.connect.Connector;
 import org.martlet.remote.connect.WritableRemote;
+import org.martlet.remote.wire.Transport;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.seal.SealingKeys;
@@ -189,6 +190,11 @@ public final class Remotes {
 
   public Optional<RemoteInfo> find(String name) throws InterruptedException {
     return objects.read(checked(name)).map(content -> info(name, StoredRemote.read(content)));
+  }
+
+  /// The kept connections, which realms use, too.
+  public Transport transport(RemoteAccess access) {
+    return connector.transports().apply(access);
   }
 
   /// Logs in anew, and lists the buckets.

@@ -75,6 +75,8 @@ import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.FinalizedKeys;
 import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.sync.Realms;
+import org.martlet.storageservice.sync.SyncDestination;
 import org.martlet.storageservice.usage.CurrentUsage;
 import org.martlet.storageservice.usage.OpenPartsCache;
 
@@ -103,6 +105,7 @@ public record StorageService(
     BucketNames names,
     OwnObjects own,
     Remotes remotes,
+    Realms realms,
     Attachments attachments,
     ScopeKeys keys,
     Optional<KeyServices> encryption,
@@ -224,6 +227,7 @@ public record StorageService(
             names,
             own,
             remotes,
+            realms(own, cluster),
             attachments,
             keys,
             encryption,
@@ -278,6 +282,10 @@ public record StorageService(
     Map<MirrorTarget.Kind, Destination> destinations = new EnumMap<>(MirrorTarget.Kind.class);
     destinations.put(MirrorTarget.Kind.MARTLET, new MartletDestination(receiver(), peers()));
     destinations.put(MirrorTarget.Kind.S3, new S3Destination(remotes, containers, layers));
+    destinations.put(
+        MirrorTarget.Kind.SWIFT,
+        new SyncDestination(
+            realms, remotes::transport, access, layers.foreign(), layers.objects()));
     return new Mirroring(containers, destinations);
   }
 
@@ -316,6 +324,14 @@ public record StorageService(
         own.in(Remotes.ACCOUNT, Remotes.CONTAINER, Remotes.MAX_BYTES),
         cluster.sealing(),
         new Connections(process.loops(), Connections.TIMEOUTS).connector(process.clock()),
+        new SecureRandom());
+  }
+
+  private static Realms realms(OwnObjects own, ClusterSettings cluster) {
+    return new Realms(
+        own.in(Remotes.ACCOUNT, Realms.CONTAINER, Realms.MAX_BYTES),
+        cluster.sealing(),
+        Ticker.systemTicker(),
         new SecureRandom());
   }
 

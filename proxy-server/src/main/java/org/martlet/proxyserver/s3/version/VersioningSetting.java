@@ -48,6 +48,7 @@ public final class VersioningSetting {
       throws InterruptedException {
     Versioning wanted = wanted(new XmlReader().read(document, SHAPE));
     ContainerInfo before = containers.fresh(caller, bucket);
+    ContainerVersioning.mustBePossible(before);
     if (wanted == Versioning.ON) {
       mustHaveNoArchive(before);
     }

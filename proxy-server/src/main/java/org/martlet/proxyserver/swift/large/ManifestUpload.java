@@ -8,15 +8,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.ErrorResponses;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.swift.Failures;
 import org.martlet.proxyserver.swift.ManifestCopies;
 import org.martlet.proxyserver.swift.ObjectUpload;
 import org.martlet.proxyserver.swift.SwiftCaller;
+import org.martlet.proxyserver.swift.SyncReceiver;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer;
 import org.martlet.proxyserver.swift.bulk.BulkAnswer.Failed;
 import org.martlet.proxyserver.swift.bulk.BulkForm;
@@ -24,6 +28,8 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.large.LargeObjects;
+import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.large.ManifestFormat;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.Stored;
@@ -82,6 +88,29 @@ public final class ManifestUpload implements ManifestCopies {
     } catch (RuntimeException e) {
       lease.close();
       throw e;
+    }
+  }
+
+  /// See [SyncReceiver.StoredManifests]. The entries are counted while they are parsed.
+  public Response withStored(
+      RequestContext request, Optional<String> md5, SyncReceiver.StoredManifests.Use use)
+      throws InterruptedException {
+    try (ManifestMemory.Lease lease =
+        memory.lease(Payer.of(request.user(), request.path().account()))) {
+      byte[] text = lease.readStored(request.body());
+      if (!md5.map(Md5.hex(text)::equals).orElse(true)) {
+        throw new ApiException(422);
+      }
+      List<ManifestEntry> entries = new ArrayList<>();
+      try (var rows = ManifestFormat.Entries.ofStranger(text)) {
+        for (var entry = rows.next(); entry.isPresent(); entry = rows.next()) {
+          lease.take(ENTRY_BYTES);
+          entries.add(entry.get());
+        }
+      } catch (HttpFault e) {
+        throw ApiException.badRequest("The body is no manifest in its stored form.");
+      }
+      return use.of(entries);
     }
   }
 

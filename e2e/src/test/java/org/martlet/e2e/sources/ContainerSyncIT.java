@@ -1,0 +1,51 @@
+package org.martlet.e2e.sources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.Tenant;
+
+/// Two accounts of one cluster sync a container.
+@ExtendWith(SharedCluster.class)
+class ContainerSyncIT {
+  private static final String TO = "X-Container-Sync-To";
+
+  @Test
+  @Tag("gate")
+  void anOwnerSyncsAContainer(Tenant from, Tenant to, @TempDir Path work) throws IOException {
+    RemotesIT.martlet(
+        from,
+        "realm",
+        "add",
+        "own",
+        "here=" + to.url() + "/v1",
+        "--allow-http",
+        "--key-file=" + Files.writeString(work.resolve("key"), "of the realm"));
+    SwiftClient source = from.client();
+    SwiftClient destination = to.client();
+    String target = "//own/here/AUTH_" + to.account() + "/synced";
+    destination.put("/synced", new byte[0], "X-Container-Sync-Key", "shared");
+    source.put("/synced", new byte[0], "X-Container-Sync-Key", "shared", TO, target);
+
+    source.post("", "X-Account-Access-Control", "{\"read-write\": [\"" + from.guest() + "\"]}");
+    SwiftClient guest = SwiftClient.login(from.url(), from.guest(), Tenant.KEY);
+    assertThat(guest.post("/synced", TO, target + "-2").statusCode()).isEqualTo(204);
+    assertThat(guest.head("/synced").headers().firstValue(TO)).isEmpty();
+    assertThat(source.head("/synced").headers().firstValue(TO)).contains(target);
+
+    source.put("/synced/one", new byte[] {1});
+    Waiting.await("the object", () -> destination.get("/synced/one").statusCode() == 200);
+    source.delete("/synced/one");
+    Waiting.await("its deletion", () -> destination.list("synced").isEmpty());
+    assertThat(source.post("/synced", TO, "").statusCode()).isEqualTo(204);
+  }
+}

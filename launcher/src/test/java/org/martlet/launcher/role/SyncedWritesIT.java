@@ -1,0 +1,311 @@
+package org.martlet.launcher.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.ObjectArrays;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.martlet.cli.remote.RealmCommand;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.sync.SyncSignature;
+import org.martlet.remote.sync.SyncTo;
+import org.martlet.storageservice.mirror.Compared;
+import org.martlet.storageservice.mirror.Sent;
+import org.martlet.storageservice.mirror.Subject;
+import picocli.CommandLine;
+
+/// Both ends of container sync, step by step: no queue or walk sends anything here.
+class SyncedWritesIT extends CopyCase {
+  private static final String KEY = "X-Container-Sync-Key";
+  private static final String TO = "X-Container-Sync-To";
+  private static final String OLD = "1500000000.00000";
+  private static final String LATER = "1500000001.00000";
+
+  private int containers;
+  private ObjectPath far;
+
+  @BeforeAll
+  void addRealms() throws Exception {
+    // Commands find the proxy in its file.
+    Path file = root.resolve("proxy-server.toml");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace("bind_port = 0", "bind_port = " + url.replaceAll(".*:", "")));
+    Files.writeString(root.resolve("key"), "first\nsecond\n");
+    realm(0, "add r here=URL --key-file KEY --allow-http --current here --max-file-size 1MiB");
+    realm(0, "add strict here=" + url.replace("http", "https") + "/v1 --key-file KEY");
+    realm(0, "add closed here=URL --key-file KEY --allow-http --account other");
+  }
+
+  @BeforeEach
+  void createContainers() {
+    bucket = ObjectPath.container("AUTH_test", "near" + ++containers);
+    far = ObjectPath.container("AUTH_test", "far" + containers);
+    send("PUT", bucket, "", KEY, "shared");
+    send("PUT", far, "", KEY, "shared");
+  }
+
+  private String realm(int exitCode, String line) {
+    StringWriter output = new StringWriter();
+    PrintWriter both = new PrintWriter(output);
+    String all =
+        line.replace("URL", url + "/v1").replace("KEY", root + "/key")
+            + " --cluster "
+            + root
+            + "/cluster.toml --auth "
+            + url
+            + "/auth/v1.0";
+    assertThat(
+            new CommandLine(new RealmCommand()).setOut(both).setErr(both).execute(all.split(" ")))
+        .as("%s", output)
+        .isEqualTo(exitCode);
+    return output.toString();
+  }
+
+  /// The reseller admin's token comes along, and counts for nothing.
+  private int signed(
+      String realm,
+      String key,
+      String method,
+      String target,
+      String at,
+      String body,
+      String... more) {
+    var text = new SyncSignature.Signed(method, "/v1" + target.split("\\?")[0], at, "shared");
+    String[] own = {"X-Timestamp", at, SyncSignature.HEADER, text.by(realm, key, "nonce").header()};
+    return request(method, "/v1" + target, body, ObjectArrays.concat(own, more, String.class))
+        .statusCode();
+  }
+
+  private int receive(String method, String at, String body, String... more) {
+    return signed("R", "first", method, bucket + "/o", at, body, more);
+  }
+
+  private int status(String method, Object path, String... fields) {
+    return request(method, "/v1" + path, "", fields).statusCode();
+  }
+
+  private static Subject subject(ObjectPath from, ObjectPath to, Timestamp completeUntil) {
+    Mirror mirror =
+        new Mirror(
+            "0".repeat(16),
+            0,
+            SyncTo.parse("//r/here" + to).target(),
+            "",
+            List.of(),
+            now(),
+            now(),
+            0,
+            false,
+            completeUntil);
+    return new Subject(
+        mirror,
+        ObjectPath.object(from.account(), from.container(), "o"),
+        Optional.of(VersionId.NULL),
+        false);
+  }
+
+  private Sent.Kind sync(Subject subject) throws Exception {
+    return service.mirroring().to(subject.mirror()).send(caller(), subject).kind();
+  }
+
+  private Sent.Kind sync(ObjectPath from, ObjectPath to) throws Exception {
+    return sync(subject(from, to, Timestamp.ZERO));
+  }
+
+  private Compared.Kind compare() throws Exception {
+    Subject subject = subject(bucket, far, Timestamp.ZERO);
+    return service.mirroring().to(subject.mirror()).compare(caller(), subject).kind();
+  }
+
+  @Test
+  void operatorsManageRealms() {
+    assertThat(realm(0, "list --json"))
+        .contains("\"AUTH_other\"")
+        .doesNotContain("first", "second");
+    assertThat(request("GET", "/info", "").body())
+        .contains("\"R\":{\"clusters\":{\"HERE\":{\"current\":true}}}");
+    assertThat(realm(2, "add x here=URL --key-file KEY")).contains("--allow-http");
+    assertThat(realm(2, "add x URL --key-file KEY")).contains("each cluster once");
+    assertThat(realm(2, "add x here=URL/AUTH_a --key-file KEY")).contains("looks like");
+    assertThat(realm(1, "add R here=URL --key-file KEY --allow-http")).contains("--replace");
+    assertThat(realm(1, "remove x")).contains("no such realm");
+  }
+
+  @Test
+  void aSignatureOpensOnlyTheObjectsOfAContainerWithTheKey() {
+    String object = bucket + "/o";
+    assertThat(signed("r", "second", "PUT", object, OLD, BODY)).isEqualTo(201);
+    assertThat(signed("r", "third", "DELETE", object, LATER, "")).isEqualTo(401);
+    assertThat(signed("closed", "first", "DELETE", object, LATER, "")).isEqualTo(401);
+    assertThat(signed("strict", "first", "DELETE", object, LATER, "")).isEqualTo(403);
+    assertThat(signed("r", "first", "HEAD", bucket.toString(), LATER, "")).isEqualTo(401);
+    assertThat(signed("r", "first", "PUT", object + "?extract-archive=tar", LATER, ""))
+        .isEqualTo(400);
+    assertThat(receive("GET", LATER, "")).isEqualTo(405);
+    send("POST", bucket, "", KEY, "another");
+    assertThat(receive("PUT", LATER, "")).isEqualTo(401);
+  }
+
+  @Test
+  void theLaterTimestampWinsInAnyOrder() {
+    assertThat(receive("DELETE", OLD, "")).isEqualTo(404);
+    assertThat(receive("DELETE", OLD, "")).isEqualTo(409);
+    assertThat(receive("PUT", OLD, BODY.repeat(300_000))).isEqualTo(202);
+    assertThat(receive("PUT", LATER, BODY, Attributes.SYMLINK_TARGET, "c/o")).isEqualTo(201);
+    assertThat(receive("PUT", LATER, "again")).isEqualTo(202);
+    assertThat(receive("DELETE", OLD, "")).isEqualTo(409);
+    assertThat(get(bucket + "/o")).isEqualTo(BODY);
+    assertThat(get(bucket + "?format=json")).contains("2017-07-14T02:40:01.000000", MD5);
+    assertThat(receive("DELETE", LATER, "")).isEqualTo(204);
+    assertThat(get(bucket)).isEmpty();
+
+    assertThat(receive("PUT", Timestamp.of(Instant.now().plusSeconds(600)).normal(), ""))
+        .isEqualTo(503);
+    assertThat(receive("PUT", "soon", "")).isEqualTo(400);
+  }
+
+  @Test
+  void whatArrivesIsCheckedLikeAnUpload() throws Exception {
+    assertThat(receive("PUT", OLD, "other", "ETag", MD5)).isEqualTo(422);
+    assertThat(receive("PUT", OLD, "[[]]", Attributes.SLO_FLAG, "True")).isEqualTo(400);
+    send("POST", bucket, "", "X-Container-Meta-Quota-Bytes", "3");
+    assertThat(receive("PUT", OLD, BODY)).isEqualTo(413);
+    send("POST", bucket, "", "X-Container-Meta-Quota-Bytes", "");
+    String policy =
+        """
+        {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*",
+         "Action": ["s3:GetObject", "s3:DeleteObject"], "Resource": "arn:aws:s3:::%s/*"}]}"""
+            .formatted(bucket.container());
+    assertThat(s3("PUT", "/?policy", policy).statusCode()).isEqualTo(204);
+    assertThat(receive("DELETE", OLD, "")).isEqualTo(401);
+    String manifest = "[{\"name\": \"/%s/secret\", \"bytes\": 1}]";
+    assertThat(
+            receive(
+                "PUT", OLD, manifest.formatted(bucket.container()), Attributes.SLO_FLAG, "True"))
+        .isEqualTo(401);
+    assertThat(receive("PUT", OLD, manifest.formatted("later"), Attributes.SLO_FLAG, "True"))
+        .isEqualTo(201);
+    assertThat(status("POST", bucket, TO, "//r/here" + far)).isEqualTo(403);
+  }
+
+  @Test
+  void theHeaderIsAMirrorAndExcludesVersioning() throws Exception {
+    for (String wrong :
+        List.of(
+            url + "/v1/a/c",
+            "//r/here/a",
+            "//r/there/a/c",
+            "//closed/here/a/c",
+            "//r/here/../c",
+            "//r/here/a/c%2Fo")) {
+      assertThat(status("POST", bucket, TO, wrong)).as(wrong).isEqualTo(400);
+    }
+    send("POST", bucket, "", TO, "//r/here" + far);
+    String id = service.mirrors().of(bucket).getFirst().id();
+    send("PUT", bucket, "", TO, "//R/Here" + far);
+    assertThat(service.mirrors().of(bucket)).extracting(Mirror::id).containsExactly(id);
+    assertThat(header(send("GET", bucket, ""), TO)).isEqualTo("//R/Here" + far);
+    assertThat(status("POST", bucket, "X-Versions-Enabled", "true")).isEqualTo(400);
+    assertThat(
+            s3(
+                    "PUT",
+                    "/?versioning",
+                    "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>")
+                .body())
+        .contains("container syncing");
+    service.mirrors().breakOff(caller(), bucket, service.mirrors().of(bucket).getFirst());
+    assertThat(header(send("HEAD", bucket, ""), "X-Container-Sync-State")).isEqualTo("broken");
+
+    send("POST", bucket, "", "X-Remove-Container-Sync-To", "x");
+    assertThat(service.mirrors().of(bucket)).isEmpty();
+    send("POST", bucket, "", "X-Versions-Enabled", "true");
+    assertThat(status("POST", bucket, TO, "//r/here" + far)).isEqualTo(400);
+    assertThat(receive("DELETE", OLD, "")).isEqualTo(403);
+  }
+
+  @Test
+  void eachChangeTravelsOnceAndDoesNotComeBack() throws Exception {
+    for (String method : List.of("PUT", "POST", "DELETE")) {
+      send(method, bucket + "/o", method.equals("PUT") ? BODY : "", "X-Object-Meta-By", method);
+      assertThat(compare()).isIn(Compared.Kind.MISSING, Compared.Kind.DIFFERENT);
+      assertThat(sync(bucket, far)).isEqualTo(Sent.Kind.CHANGED);
+      assertThat(List.of(sync(bucket, far), sync(far, bucket))).containsOnly(Sent.Kind.NOTHING);
+      assertThat(compare()).isEqualTo(Compared.Kind.EQUAL);
+      assertThat(
+              request("HEAD", "/v1" + far + "/o", "")
+                  .headers()
+                  .firstValue("X-Object-Meta-By")
+                  .orElse("DELETE"))
+          .isEqualTo(method);
+    }
+  }
+
+  @Test
+  void aTombstoneThatIsOlderThanAPostStillDeletesThere() throws Exception {
+    receive("PUT", OLD, BODY);
+    send("POST", bucket + "/o", "");
+    sync(bucket, far);
+    assertThat(receive("DELETE", LATER, "")).isEqualTo(204);
+    assertThat(sync(far, bucket)).isEqualTo(Sent.Kind.NOTHING);
+    assertThat(sync(bucket, far)).isEqualTo(Sent.Kind.CHANGED);
+    assertThat(get(far)).isEmpty();
+  }
+
+  @Test
+  void twoWritesOfOneTickAreReported() throws Exception {
+    receive("PUT", OLD, "one");
+    signed("r", "first", "PUT", far + "/o", OLD, "two");
+    assertThat(sync(bucket, far)).isEqualTo(Sent.Kind.NOTHING);
+    assertThat(compare()).isEqualTo(Compared.Kind.DIFFERENT);
+  }
+
+  @Test
+  void aWalkCreatesOnlyWhatHasArrivedSinceTheLastOne() throws Exception {
+    Timestamp before = now();
+    receive("PUT", OLD, BODY);
+    assertThat(sync(subject(bucket, far, now()))).isEqualTo(Sent.Kind.NOTHING);
+    assertThat(sync(subject(bucket, far, before))).isEqualTo(Sent.Kind.CHANGED);
+  }
+
+  @Test
+  void aWrongKeyHoldsTheMirrorUpAndAQuotaOnlyItsObject() throws Exception {
+    send("PUT", bucket + "/o", BODY);
+    send("POST", far, "", "X-Container-Meta-Quota-Bytes", "3");
+    assertThat(sync(bucket, far)).isEqualTo(Sent.Kind.REFUSED);
+    send("POST", far, "", KEY, "another");
+    assertThatThrownBy(() -> sync(bucket, far))
+        .isInstanceOf(SourceFault.class)
+        .hasMessageContaining(KEY);
+  }
+
+  @Test
+  void aBodyThatIsTooLargeTravelsInSegmentsWhichEndWithIt() throws Exception {
+    for (String text : List.of("first", "other")) {
+      send("PUT", bucket + "/o", text.repeat(220_000));
+      sync(bucket, far);
+      send("POST", bucket + "/o", "");
+      sync(bucket, far);
+      assertThat(get(far + "/o").equals(text.repeat(220_000))).isTrue();
+      assertThat(get(far).lines()).hasSize(3);
+    }
+    send("DELETE", bucket + "/o", "");
+    sync(bucket, far);
+    assertThat(get(far)).isEmpty();
+  }
+}

@@ -1,0 +1,187 @@
+package org.martlet.storageservice.sync;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.ByteRange;
+import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Replica;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.sync.SyncedContainer;
+import org.martlet.remote.sync.SyncedContainer.Held;
+import org.martlet.remote.sync.SyncedContainer.Outcome;
+import org.martlet.storageservice.large.LargeObjects;
+import org.martlet.storageservice.large.Manifest;
+import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.mirror.Compared;
+import org.martlet.storageservice.mirror.Sent;
+import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.sync.SyncSegments.Cut;
+
+/// Sends or compares one name. The later tick wins, and the other side decides that again with
+/// each change, so requests may be late or repeated.
+record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
+
+  Sent send() throws SourceFault, InterruptedException {
+    Optional<Held> there = head(subject.name());
+    if (!here.head().isLive()) {
+      // The segments go first: without their manifest, a further attempt would not find them.
+      deleteSegments(there.filter(held -> lead(held) >= 0).flatMap(NameSync::cut));
+      return other.delete(subject.name(), here.clock()) ? Sent.changed(0) : Sent.NOTHING;
+    }
+    boolean isNews = there.map(held -> lead(held) > 0).orElseGet(() -> !wasSent());
+    return isNews ? put(there.flatMap(NameSync::cut)) : Sent.NOTHING;
+  }
+
+  /// Whether an earlier walk has sent this state. If it is missing now, somebody has deleted it
+  /// there, and that tombstone may be forgotten.
+  private boolean wasSent() {
+    Optional<Timestamp> arrived = Replica.of(here.head()).map(Replica::arrived);
+    boolean isImported = arrived.isEmpty() && ForeignClock.is(here.head().data());
+    return !subject.isQueued()
+        && !isImported
+        && subject
+            .mirror()
+            .completeUntil()
+            .isAfter(Timestamp.max(here.clock(), arrived.orElse(Timestamp.ZERO)));
+  }
+
+  private Sent put(Optional<Cut> before) throws SourceFault, InterruptedException {
+    Found whole = here.read(Reading.content());
+    long size = Outgoing.size(whole);
+    Optional<Cut> cut =
+        size > other.largestBody() && !here.isManifest()
+            ? Optional.of(Cut.of(here.head().data(), size, other.largestBody()))
+            : Optional.empty();
+    Outcome outcome =
+        cut.isPresent()
+            ? putInSegments(whole, cut.get())
+            : other.put(subject.name(), here.clock(), here.headers(whole), whole.body());
+    return switch (outcome) {
+      case Outcome.Outdated outdated -> Sent.NOTHING;
+      case Outcome.Rejected rejected -> Sent.refused(rejected.why());
+      case Outcome.Stored stored -> {
+        // A manifest may have come from there, and still name them.
+        if (!here.isManifest() && !before.equals(cut)) {
+          deleteSegments(before);
+        }
+        yield Sent.changed(size);
+      }
+    };
+  }
+
+  /// Segments that are there stay, so after a POST only the manifest travels.
+  private Outcome putInSegments(Found whole, Cut cut) throws SourceFault, InterruptedException {
+    whole.discard();
+    if (cut.count() > Cut.MAX_COUNT) {
+      return new Outcome.Rejected(
+          "The object would need more than " + Cut.MAX_COUNT + " segments.");
+    }
+    List<ManifestEntry> entries = new ArrayList<>();
+    for (int i = 0; i < cut.count(); i++) {
+      String name = new SyncSegments(subject.path()).name(cut, i);
+      long start = i * cut.segmentSize();
+      ByteRange range =
+          new ByteRange(start, Math.min(start + cut.segmentSize(), Outgoing.size(whole)));
+      Outcome outcome = putSegment(name, range);
+      if (!(outcome instanceof Outcome.Stored stored)) {
+        return outcome;
+      }
+      entries.add(
+          new ManifestEntry.Segment(
+              other.name(),
+              name,
+              range.length(),
+              stored.etag(),
+              "application/octet-stream",
+              cut.body().secondsRoundedUp(),
+              Optional.empty(),
+              false,
+              Optional.empty()));
+    }
+    LargeObjects.Text text = LargeObjects.asStored(Manifest.of(entries), new Headers());
+    Headers headers =
+        here.headers(whole)
+            .set("ETag", text.etag())
+            .set(Attributes.SLO_FLAG, "True")
+            .set(Cut.HEADER, cut.text());
+    return other.put(subject.name(), here.clock(), headers, text.body());
+  }
+
+  private Outcome putSegment(String name, ByteRange range)
+      throws SourceFault, InterruptedException {
+    Optional<Held> there = head(name);
+    if (there.isEmpty()) {
+      Found part = here.read(Reading.content().withRange(range));
+      Outcome outcome = other.put(name, here.clock(), Outgoing.ofBytes(part), part.body());
+      if (!(outcome instanceof Outcome.Outdated)) {
+        return outcome;
+      }
+      // Another server may have been faster.
+      there = head(name);
+    }
+    return there
+        .<Outcome>map(held -> new Outcome.Stored(held.etag()))
+        .orElseGet(Outcome.Outdated::new);
+  }
+
+  private void deleteSegments(Optional<Cut> cut) throws SourceFault {
+    for (int i = 0; cut.isPresent() && i < cut.get().count(); i++) {
+      other.delete(new SyncSegments(subject.path()).name(cut.get(), i), here.clock());
+    }
+  }
+
+  Compared compare() throws SourceFault, InterruptedException {
+    Optional<Held> there = head(subject.name());
+    if (there.isEmpty()) {
+      return here.head().isLive()
+          ? new Compared(Compared.Kind.MISSING, "It has not arrived, or was deleted there.")
+          : Compared.EQUAL;
+    }
+    long lead = lead(there.get());
+    if (lead < 0) {
+      return new Compared(Compared.Kind.CHANGED_THERE, "It was written there later.");
+    }
+    if (!here.head().isLive()) {
+      return new Compared(Compared.Kind.DIFFERENT, "It is deleted here, but not there.");
+    }
+    if (lead > 0) {
+      return new Compared(Compared.Kind.DIFFERENT, "It is older there.");
+    }
+    return hasSameContent(there.get())
+        ? Compared.EQUAL
+        : new Compared(
+            Compared.Kind.DIFFERENT,
+            "It has the same timestamp there, but other content. Write it again.");
+  }
+
+  /// The ETag of a manifest says nothing about the content.
+  private boolean hasSameContent(Held there) throws InterruptedException {
+    if (here.isManifest() || there.headers().contains(Attributes.SLO_FLAG)) {
+      return true;
+    }
+    Found found = here.read(Reading.head().withoutCustomerKey());
+    found.discard();
+    return here.isOfParts()
+        ? Outgoing.size(found) == there.size()
+        : found.head().etag().equals(there.etag());
+  }
+
+  private Optional<Held> head(String name) throws SourceFault {
+    return other.head(name, Timestamp.of(here.caller().at()));
+  }
+
+  /// By how many ticks the state here is later.
+  private long lead(Held there) {
+    return here.clock().ticks() - there.timestamp().ticks();
+  }
+
+  private static Optional<Cut> cut(Held there) {
+    return Cut.in(there.headers());
+  }
+}

@@ -1,0 +1,162 @@
+package org.martlet.storageservice.sync;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Replica;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.Archive;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.large.LargeObjects;
+import org.martlet.storageservice.large.Manifest;
+import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.large.References;
+import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ForeignWrites;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.Objects;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Objects.Stored;
+
+/// Stores what container sync brings, with the sender's timestamps. These are a tenant's writes:
+/// they pass all layers, with quotas, policies and the container's encryption.
+///
+/// Only ticks are compared, since clusters show each other no offsets. Within one tick a deletion
+/// wins. What is not newer is not written, and that ends loops between clusters.
+///
+/// - Errors: a [Failure], or the caller's own exception. A refusal is never `CONFLICT` or
+///   `MISSING`, which senders take for a successful deletion.
+/// - Threads: any; blocks.
+///
+/// @param objects the uppermost layer
+public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess access) {
+
+  private static final Duration AHEAD = Duration.ofMinutes(5);
+
+  /// Places within a tick, see [ForeignClock#of].
+  private static final int OF_BODY = 0;
+
+  private static final int OF_DELETION = 999;
+
+  /// @return empty if the name has a state that is as new; the body is then not read
+  public Optional<Stored> put(
+      Caller caller, ObjectPath path, Timestamp at, NewObject object, Body body)
+      throws InterruptedException {
+    mustAdmit(caller, access.writable(caller, path), at);
+    if (records.look(caller, path, Optional.empty()).stored().ticks() >= at.ticks()) {
+      return Optional.empty();
+    }
+    Replica mark = new Replica(at.ticks(), "sync", Timestamp.of(caller.at()));
+    NewObject marked =
+        object.with(object.attributes().copy().set(Attributes.REPLICA, mark.text()), object.etag());
+    return Optional.of(objects.write(Dated.of(caller, at, OF_BODY), path, marked, body));
+  }
+
+  /// The same for a static large object, whose segments need not be here yet.
+  public Optional<Stored> put(
+      Caller caller, ObjectPath path, Timestamp at, NewObject object, List<ManifestEntry> entries)
+      throws InterruptedException {
+    Manifest manifest = Manifest.of(entries.stream().map(new SyncSegments(path)::arrived).toList());
+    new References(objects, access).mustAllow(caller, path, manifest);
+    Headers attributes = object.attributes().copy();
+    LargeObjects.Text text = LargeObjects.asStored(manifest, attributes);
+    return put(caller, path, at, object.with(attributes, Optional.of(text.etag())), text.body());
+  }
+
+  /// @return false if the name has a state that is as new
+  /// @throws Failure `MISSING` if there was no object; the tombstone is stored
+  public boolean delete(Caller caller, ObjectPath path, Timestamp at) throws InterruptedException {
+    mustAdmit(caller, access.deletable(caller, path), at);
+    ObjectHead held = records.look(caller, path, Optional.empty());
+    boolean isNews =
+        held.isLive() ? at.ticks() >= held.data().ticks() : at.ticks() > held.stored().ticks();
+    if (isNews) {
+      objects.delete(Dated.of(caller, at, OF_DELETION), path);
+    }
+    return isNews;
+  }
+
+  private static void mustAdmit(Caller caller, ContainerInfo container, Timestamp at) {
+    if (at.ticks() == 0) {
+      throw new Failure(Failure.Kind.INVALID, "Container sync needs an X-Timestamp after 0.");
+    }
+    if (at.toInstant().isAfter(caller.at().plus(AHEAD))) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE,
+          "X-Timestamp is over five minutes ahead: check the clocks of both clusters.");
+    }
+    if (ContainerVersioning.of(container) != Versioning.NEVER
+        || Archive.of(container).isPresent()) {
+      throw new Failure(
+          Failure.Kind.DENIED, "Container sync cannot write into a container that keeps versions.");
+    }
+    if (BucketImport.isOpenIn(container)) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE, "Container sync waits until the container's import has ended.");
+    }
+  }
+
+  /// A caller whose write has a given clock.
+  private record Dated(Caller caller, Optional<Timestamp> givenClock) implements Caller {
+
+    /// Senders repeat a write, also at the same time. Each gets an offset of its own, so that two
+    /// encryptions of one body never share a clock.
+    static Dated of(Caller caller, Timestamp at, int place) {
+      return new Dated(
+          caller,
+          Optional.of(
+              ForeignClock.of(at.ticks(), place, caller.transactionId().hashCode(), false)));
+    }
+
+    @Override
+    public String transactionId() {
+      return caller.transactionId();
+    }
+
+    @Override
+    public Instant at() {
+      return caller.at();
+    }
+
+    /// The container may have changed since the first look.
+    @Override
+    public void must(Effect effect, ContainerInfo container) {
+      caller.must(effect, container);
+      if (!effect.action().reads()) {
+        mustAdmit(caller, container, givenClock.orElseThrow());
+      }
+    }
+
+    @Override
+    public boolean may(Effect effect, ContainerInfo container) {
+      return caller.may(effect, container);
+    }
+
+    @Override
+    public boolean isDenied(Effect effect, ContainerInfo container) {
+      return caller.isDenied(effect, container);
+    }
+
+    @Override
+    public boolean needsTags(ContainerInfo container) {
+      return caller.needsTags(container);
+    }
+
+    @Override
+    public void concerns(int policyIndex) {
+      caller.concerns(policyIndex);
+    }
+  }
+}
