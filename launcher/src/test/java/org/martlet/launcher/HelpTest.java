@@ -17,7 +17,7 @@ import picocli.CommandLine.Help.Ansi;
 class HelpTest {
   private static final Pattern SWIFTS =
       Pattern.compile(
-          ".{0,30}(AUTH_|(?i:(?<!for |other )\\bcontainers?\\b(?![- ](server|ring)))).{0,30}");
+          ".{0,30}(AUTH_|(?i:(?<!for |other )\\bcontainers?\\b(?![- ](server|ring|sync)))).{0,30}");
 
   private final CommandLine martlet = Martlet.commandLine();
 

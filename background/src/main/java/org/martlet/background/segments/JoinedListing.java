@@ -157,7 +157,7 @@ final class JoinedListing<R> {
       Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
       receives |=
           !Inflow.in(reply.headers()).isEmpty()
-              || !reply.headers().getOr("X-Container-Sync-Key", "").isEmpty();
+              || !reply.headers().getOr(ListingAttributes.SYNC_KEY, "").isEmpty();
       return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
     }
 

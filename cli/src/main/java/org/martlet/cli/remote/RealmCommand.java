@@ -162,7 +162,7 @@ public final class RealmCommand extends CommandGroup {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Forget a realm. Its containers no longer send or receive.",
+      description = "Forget a realm. Nothing is sent or received by it any more.",
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Remove extends RemoteSubcommand {
     @Parameters(paramLabel = "NAME", description = "The realm.")

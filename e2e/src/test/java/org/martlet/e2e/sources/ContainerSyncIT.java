@@ -40,6 +40,7 @@ class ContainerSyncIT {
     SwiftClient guest = SwiftClient.login(from.url(), from.guest(), Tenant.KEY);
     assertThat(guest.post("/synced", TO, target + "-2").statusCode()).isEqualTo(204);
     assertThat(guest.head("/synced").headers().firstValue(TO)).isEmpty();
+    assertThat(guest.delete("/synced").statusCode()).isEqualTo(403);
     assertThat(source.head("/synced").headers().firstValue(TO)).contains(target);
 
     source.put("/synced/one", new byte[] {1});

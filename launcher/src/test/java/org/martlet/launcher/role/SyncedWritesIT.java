@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.remote.RealmCommand;
 import org.martlet.common.mirror.Mirror;
@@ -28,7 +29,9 @@ import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 import picocli.CommandLine;
 
-/// Both ends of container sync, step by step: no queue or walk sends anything here.
+/// Both ends of container sync, step by step. Most mirrors are not stored, so no queue sends for
+/// them.
+@Tag("sites")
 class SyncedWritesIT extends CopyCase {
   private static final String KEY = "X-Container-Sync-Key";
   private static final String TO = "X-Container-Sync-To";
@@ -100,7 +103,7 @@ class SyncedWritesIT extends CopyCase {
     return request(method, "/v1" + path, "", fields).statusCode();
   }
 
-  private static Subject subject(ObjectPath from, ObjectPath to, Timestamp completeUntil) {
+  private static Subject subject(ObjectPath from, ObjectPath to, int round) {
     Mirror mirror =
         new Mirror(
             "0".repeat(16),
@@ -110,9 +113,9 @@ class SyncedWritesIT extends CopyCase {
             List.of(),
             now(),
             now(),
-            0,
+            round,
             false,
-            completeUntil);
+            Timestamp.ZERO);
     return new Subject(
         mirror,
         ObjectPath.object(from.account(), from.container(), "o"),
@@ -125,11 +128,11 @@ class SyncedWritesIT extends CopyCase {
   }
 
   private Sent.Kind sync(ObjectPath from, ObjectPath to) throws Exception {
-    return sync(subject(from, to, Timestamp.ZERO));
+    return sync(subject(from, to, 0));
   }
 
   private Compared.Kind compare() throws Exception {
-    Subject subject = subject(bucket, far, Timestamp.ZERO);
+    Subject subject = subject(bucket, far, 0);
     return service.mirroring().to(subject.mirror()).compare(caller(), subject).kind();
   }
 
@@ -276,11 +279,29 @@ class SyncedWritesIT extends CopyCase {
   }
 
   @Test
-  void aWalkCreatesOnlyWhatHasArrivedSinceTheLastOne() throws Exception {
-    Timestamp before = now();
+  void whatTheOtherSideHasForgottenIsSentOnlyByAResync() throws Exception {
     receive("PUT", OLD, BODY);
-    assertThat(sync(subject(bucket, far, now()))).isEqualTo(Sent.Kind.NOTHING);
-    assertThat(sync(subject(bucket, far, before))).isEqualTo(Sent.Kind.CHANGED);
+    sync(bucket, far);
+    ObjectPath forgetful = ObjectPath.container("AUTH_test", "forgetful");
+    send("PUT", forgetful, "", KEY, "shared");
+    assertThat(sync(bucket, forgetful)).isEqualTo(Sent.Kind.NOTHING);
+    assertThat(sync(subject(bucket, forgetful, 1))).isEqualTo(Sent.Kind.CHANGED);
+  }
+
+  @Test
+  void theExpiryOfAnOutdatedCopyDoesNotComeBack() throws Exception {
+    send("POST", far, "", KEY, "another");
+    send("POST", bucket, "", TO, "//r/here" + far);
+    send("PUT", bucket + "/o", BODY);
+    String expiry = Long.toString(now().secondsRoundedUp() + 1);
+    assertThat(receive("DELETE", expiry, "")).isEqualTo(409);
+
+    send("POST", far, "", KEY, "shared");
+    Subject object = subject(bucket, far, 0);
+    sync(
+        new Subject(
+            service.mirrors().of(bucket).getFirst(), object.path(), object.version(), true));
+    assertThat(receive("DELETE", expiry, "")).isEqualTo(204);
   }
 
   @Test

@@ -58,6 +58,13 @@ public final class BucketMirrors {
     return all().stream().filter(mirror -> mirror.id().equals(id)).findAny();
   }
 
+  /// The mirror of its `X-Container-Sync-To`.
+  public Optional<Mirror> containerSync() {
+    return all().stream()
+        .filter(mirror -> mirror.target().kind() == MirrorTarget.Kind.SWIFT)
+        .findAny();
+  }
+
   /// The mirrors that send to it.
   public List<Inflow> inflows() {
     return understood(inflows);

@@ -53,6 +53,9 @@ final class OwnersSettings {
     if (container.refusesAcls()) {
       settings.add(new Setting("ownership controls", Action.PUT_BUCKET_OWNERSHIP_CONTROLS));
     }
+    if (container.mirrors().containerSync().isPresent()) {
+      settings.add(new Setting("container sync", Action.CONFIGURE_CONTAINER));
+    }
     if (container.mirrors().needVersioning()) {
       settings.add(new Setting("replication", Action.PUT_REPLICATION_CONFIGURATION));
     }

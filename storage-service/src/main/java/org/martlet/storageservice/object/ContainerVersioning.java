@@ -2,7 +2,6 @@ package org.martlet.storageservice.object;
 
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
-import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -26,8 +25,7 @@ public final class ContainerVersioning {
 
   /// Returns unless container sync sends the container's objects: it knows no versions.
   public static void mustBePossible(ContainerInfo container) {
-    if (container.mirrors().all().stream()
-        .anyMatch(mirror -> mirror.target().kind() == MirrorTarget.Kind.SWIFT)) {
+    if (container.mirrors().containerSync().isPresent()) {
       throw new Failure(
           Failure.Kind.INVALID,
           "Cannot enable object versioning on a container configured as source of container syncing.");

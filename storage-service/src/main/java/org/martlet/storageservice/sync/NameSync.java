@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
-import org.martlet.common.mirror.Replica;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.common.protocol.ForeignClock;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.sync.SyncedContainer;
 import org.martlet.remote.sync.SyncedContainer.Held;
@@ -28,27 +26,33 @@ import org.martlet.storageservice.sync.SyncSegments.Cut;
 record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
 
   Sent send() throws SourceFault, InterruptedException {
-    Optional<Held> there = head(subject.name());
     if (!here.head().isLive()) {
       // The segments go first: without their manifest, a further attempt would not find them.
-      deleteSegments(there.filter(held -> lead(held) >= 0).flatMap(NameSync::cut));
+      deleteSegments(head(subject.name()).filter(held -> lead(held) >= 0).flatMap(NameSync::cut));
       return other.delete(subject.name(), here.clock()) ? Sent.changed(0) : Sent.NOTHING;
     }
-    boolean isNews = there.map(held -> lead(held) > 0).orElseGet(() -> !wasSent());
-    return isNews ? put(there.flatMap(NameSync::cut)) : Sent.NOTHING;
+    if (Delivery.of(subject.mirror(), here.head()).isPresent()) {
+      return Sent.NOTHING;
+    }
+    if (here.isOfParts()
+        && !here.head().attributes().getOr(Attributes.DLO_MANIFEST, "").isEmpty()) {
+      // To read it would follow the manifest with the cluster's rights.
+      return Sent.refused(
+          "The object is a multipart upload with X-Object-Manifest. Write it again.");
+    }
+    Optional<Held> there = head(subject.name());
+    return isAsNew(there)
+        ? noted(Delivery.ARRIVED, Sent.NOTHING)
+        : put(there.flatMap(NameSync::cut));
   }
 
-  /// Whether an earlier walk has sent this state. If it is missing now, somebody has deleted it
-  /// there, and that tombstone may be forgotten.
-  private boolean wasSent() {
-    Optional<Timestamp> arrived = Replica.of(here.head()).map(Replica::arrived);
-    boolean isImported = arrived.isEmpty() && ForeignClock.is(here.head().data());
-    return !subject.isQueued()
-        && !isImported
-        && subject
-            .mirror()
-            .completeUntil()
-            .isAfter(Timestamp.max(here.clock(), arrived.orElse(Timestamp.ZERO)));
+  private boolean isAsNew(Optional<Held> there) {
+    return there.filter(held -> lead(held) <= 0).isPresent();
+  }
+
+  private Sent noted(Delivery delivery, Sent result) throws InterruptedException {
+    here.note(subject.mirror(), delivery);
+    return result;
   }
 
   private Sent put(Optional<Cut> before) throws SourceFault, InterruptedException {
@@ -63,14 +67,15 @@ record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
             ? putInSegments(whole, cut.get())
             : other.put(subject.name(), here.clock(), here.headers(whole), whole.body());
     return switch (outcome) {
-      case Outcome.Outdated outdated -> Sent.NOTHING;
+      case Outcome.Outdated outdated ->
+          noted(isAsNew(head(subject.name())) ? Delivery.ARRIVED : Delivery.TOO_LATE, Sent.NOTHING);
       case Outcome.Rejected rejected -> Sent.refused(rejected.why());
       case Outcome.Stored stored -> {
         // A manifest may have come from there, and still name them.
         if (!here.isManifest() && !before.equals(cut)) {
           deleteSegments(before);
         }
-        yield Sent.changed(size);
+        yield noted(Delivery.ARRIVED, Sent.changed(size));
       }
     };
   }

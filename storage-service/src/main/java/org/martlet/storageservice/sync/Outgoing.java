@@ -2,6 +2,8 @@ package org.martlet.storageservice.sync;
 
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.SentNote;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
@@ -50,6 +52,16 @@ record Outgoing(
       throw new Failure(Failure.Kind.RIVAL, "The object has changed while it was sent.");
     }
     return found;
+  }
+
+  void note(Mirror mirror, Delivery delivery) throws InterruptedException {
+    records.note(
+        caller,
+        path,
+        head,
+        mirror.register(),
+        delivery.note(head).text(mirror),
+        SentNote.clockFor(mirror, head));
   }
 
   static long size(Found whole) {

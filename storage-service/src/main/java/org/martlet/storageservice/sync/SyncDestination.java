@@ -74,7 +74,7 @@ public record SyncDestination(
   private Optional<NameSync> find(Caller caller, Subject subject)
       throws SourceFault, InterruptedException {
     ContainerInfo container = access.containerOf(subject.path());
-    ObjectHead here = records.look(caller, subject.path(), Optional.of(VersionId.NULL));
+    ObjectHead here = records.lookSettled(caller, subject.path(), Optional.of(VersionId.NULL));
     boolean isOfEarlierContainer =
         !here.isLive() && !ForeignClock.is(here.data()) && !here.data().isAfter(container.life());
     if (!here.isKnown()

@@ -19,6 +19,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.large.ManifestEntry;
@@ -29,6 +30,7 @@ import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Stores what container sync brings, with the sender's timestamps. These are a tenant's writes:
 /// they pass all layers, with quotas, policies and the container's encryption.
@@ -55,13 +57,21 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
       Caller caller, ObjectPath path, Timestamp at, NewObject object, Body body)
       throws InterruptedException {
     mustAdmit(caller, access.writable(caller, path), at);
-    if (records.look(caller, path, Optional.empty()).stored().ticks() >= at.ticks()) {
+    if (records.lookSettled(caller, path, Optional.empty()).stored().ticks() >= at.ticks()) {
       return Optional.empty();
     }
     Replica mark = new Replica(at.ticks(), "sync", Timestamp.of(caller.at()));
     NewObject marked =
         object.with(object.attributes().copy().set(Attributes.REPLICA, mark.text()), object.etag());
-    return Optional.of(objects.write(Dated.of(caller, at, OF_BODY), path, marked, body));
+    try {
+      return Optional.of(objects.write(Dated.of(caller, at, OF_BODY), path, marked, body));
+    } catch (KeyFailure locked) {
+      // Unlike an outage, this must not hold up the sender's other objects.
+      boolean lasts =
+          locked.reason() == KeyFailure.Reason.NOT_CONFIGURED
+              && object.encryption() instanceof Encryption.ServerKey;
+      throw lasts ? new Failure(Failure.Kind.INVALID, locked.text()) : locked;
+    }
   }
 
   /// The same for a static large object, whose segments need not be here yet.
@@ -79,13 +89,27 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
   /// @throws Failure `MISSING` if there was no object; the tombstone is stored
   public boolean delete(Caller caller, ObjectPath path, Timestamp at) throws InterruptedException {
     mustAdmit(caller, access.deletable(caller, path), at);
-    ObjectHead held = records.look(caller, path, Optional.empty());
+    ObjectHead held = records.lookSettled(caller, path, Optional.empty());
     boolean isNews =
-        held.isLive() ? at.ticks() >= held.data().ticks() : at.ticks() > held.stored().ticks();
+        held.isLive()
+            ? at.ticks() >= held.data().ticks()
+                && !isStaleExpiry(access.containerOf(path), held, at)
+            : at.ticks() > held.stored().ticks();
     if (isNews) {
       objects.delete(Dated.of(caller, at, OF_DELETION), path);
     }
     return isNews;
+  }
+
+  /// Whether a copy has expired there that lacked the last change here. Such a tombstone is later
+  /// than that change, but must not undo it. It is known by its whole second.
+  private static boolean isStaleExpiry(ContainerInfo container, ObjectHead held, Timestamp at) {
+    boolean isAsItCame =
+        Replica.of(held).filter(mark -> mark.ticks() == held.stored().ticks()).isPresent();
+    return at.ticks() % Timestamp.TICKS_PER_SECOND == 0
+        && !isAsItCame
+        && container.mirrors().containerSync().stream()
+            .anyMatch(mirror -> !Delivery.of(mirror, held).equals(Optional.of(Delivery.ARRIVED)));
   }
 
   private static void mustAdmit(Caller caller, ContainerInfo container, Timestamp at) {
