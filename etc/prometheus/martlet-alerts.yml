@@ -470,6 +470,17 @@ groups:
           description: "The oldest has waited for {{ $value | humanizeDuration }}. They would be lost with this site."
           runbook_url: docs/run/alerts.md#martletmirrorbacklog
 
+      - alert: MartletMirrorStopped
+        expr: |
+          max by (job, state) (martlet_proxy_mirrors{state=~"stuck|broken"}) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Mirrors are {{ $labels.state }}"
+          description: "{{ $value }} destinations may lack changes that no backlog shows."
+          runbook_url: docs/run/alerts.md#martletmirrorstopped
+
       - alert: MartletBucketNearQuota
         expr: |
           max by (job, account, bucket) (martlet_bucket_used_bytes / (martlet_bucket_quota_bytes > 0)) > 0.9

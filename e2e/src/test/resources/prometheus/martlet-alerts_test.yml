@@ -1011,6 +1011,26 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 25m
         exp_samples: []
+  - name: MartletMirrorStopped fires
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_mirrors{job="martlet-proxy",instance="p1",state="stuck"}'
+        values: '1x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - labels: '{alertname="MartletMirrorStopped"}'
+            value: 1
+  - name: MartletMirrorStopped is silent
+    interval: 1m
+    input_series:
+      - series: 'martlet_proxy_mirrors{job="martlet-proxy",instance="p1",state="catching_up"}'
+        values: '1x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples: []
   - name: MartletBucketsLeftOut fires
     interval: 1m
     input_series:

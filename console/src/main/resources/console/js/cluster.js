@@ -13,6 +13,7 @@ const PAGES = [
   ['machines', 'Machines', lazy(async () => (await import('./machines/machines.js')).Machines, 'machines')],
   ['rings', 'Rings', lazy(async () => (await import('./machines/rings.js')).Rings, 'machines')],
   ['jobs', 'Jobs', lazy(async () => (await import('./jobs/jobs.js')).Jobs)],
+  ['mirrors', 'Mirrors', lazy(async () => (await import('./jobs/mirrors.js')).Mirrors)],
   ['where', 'Find an object', Where],
   ['log', 'Log', Log],
 ];

@@ -15,6 +15,7 @@ import org.martlet.cli.device.RejoinDeviceCommand;
 import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.encryption.EncryptionCommand;
 import org.martlet.cli.imports.ImportCommands;
+import org.martlet.cli.mirror.MirrorCommand;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.plan.PlanCommand;
 import org.martlet.cli.remote.RealmCommand;
@@ -160,6 +161,7 @@ public final class Martlet implements Runnable {
             new RemoteCommand(),
             new ImportCommands(),
             new RestoreBucketCommand(),
+            new MirrorCommand(),
             new AccessCommand(),
             new IdentityCommand(),
             new AccountsCommand(),

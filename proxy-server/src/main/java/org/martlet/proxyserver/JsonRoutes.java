@@ -34,6 +34,7 @@ import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.jobs.BackfillRequests;
 import org.martlet.proxyserver.jobs.ImportRequests;
+import org.martlet.proxyserver.jobs.MirrorRequests;
 import org.martlet.proxyserver.jobs.MoveRequests;
 import org.martlet.proxyserver.jobs.RestoreRequests;
 import org.martlet.proxyserver.remote.RealmRequests;
@@ -70,6 +71,7 @@ final class JsonRoutes {
     routes.addAll(ClusterRoutes.of(process.cluster(), services, reloadable.rules(), names));
     routes.addAll(new SourceRequests(services).routes());
     routes.addAll(new RealmRequests(services.realms(), names).routes());
+    routes.addAll(new MirrorRequests(jobs.mirrors(), services, names).routes());
     routes.addAll(new AuditRequests(process.auditSearch()).routes());
     routes.addAll(new TraceRequests(process.tracer()).routes());
     routes.addAll(

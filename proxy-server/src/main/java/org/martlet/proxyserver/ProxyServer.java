@@ -29,6 +29,7 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.jobs.inventory.CoverageNote;
 import org.martlet.jobs.inventory.OpenReports;
 import org.martlet.jobs.wiring.Jobs;
@@ -149,6 +150,7 @@ public final class ProxyServer implements AutoCloseable {
           PreviousRings.start(
               cluster.servers().rings(), process.client(), config.backend(), process.clock());
       services.encryption().ifPresent(KeyServices::startWatching);
+      jobs.mirrors().reports().register(process.meters());
       jobs.resume(process.backgroundShare().apply(clients::sum));
       return new ProxyServer(
           ports,
@@ -333,6 +335,10 @@ public final class ProxyServer implements AutoCloseable {
     Map<String, StoredJobs> all = new HashMap<>(jobs.listed());
     all.put(OpenReports.KIND, OpenReports.over(jobs.service()));
     return all;
+  }
+
+  public MirrorOverview.Reader mirrors() {
+    return jobs.mirrors().reports();
   }
 
   /// How this proxy's keys are; does not block.

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.mirror.MirrorSheet;
 import org.martlet.common.job.JobStatus;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus;
@@ -53,6 +55,7 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
     sheet.section("Capacity").rows(capacity());
     coded().forEach(policy -> new ErasureSheet(policy).addTo(sheet));
     jobs(sheet);
+    mirrors(sheet);
     List<MachineRow> machines = MachineRow.of(status);
     Stream<MachineRow> shown =
         machines.size() <= MACHINES
@@ -65,6 +68,15 @@ record StatusSheet(ClusterStatus status, @Nullable Rates rates, Paint paint) {
     return machines.size() <= MACHINES
         ? sheet
         : sheet.line("and " + (machines.size() - MACHINES) + " more");
+  }
+
+  private void mirrors(Sheet sheet) {
+    MirrorOverview mirrors = status.mirrors();
+    MirrorSheet.addSending(sheet, mirrors.sending().stream().limit(JOBS).toList());
+    MirrorSheet.addReceiving(sheet, mirrors.receiving().stream().limit(JOBS).toList());
+    if (Math.max(mirrors.sending().size(), mirrors.receiving().size()) > JOBS) {
+      sheet.line("and more: martlet mirror status");
+    }
   }
 
   private void jobs(Sheet sheet) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.recon.NodeReport;
 import org.martlet.control.status.Clues;
@@ -157,7 +158,8 @@ class OneCauseTest {
                 null,
                 List.of(new ClusterStatus.PolicyConsistency(0, "gold", consistency))),
             List.of(),
-            List.of());
+            List.of(),
+            MirrorOverview.NONE);
     Clues clues =
         new Clues(
             List.of(),

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
@@ -101,7 +102,11 @@ final class WarningsTest {
     HealthConfig health =
         configured == null
             ? HealthConfig.DEFAULT
-            : new HealthConfig(Optional.empty(), configured, HealthConfig.DEFAULT.importWarning());
+            : new HealthConfig(
+                Optional.empty(),
+                configured,
+                HealthConfig.DEFAULT.importWarning(),
+                HealthConfig.DEFAULT.mirrorWarning());
     ClusterStatus status = new Warnings(figures, Samples.NO_CLUES, health, NOW).added();
     assertThat(status.warnings()).hasSize(warnings);
     assertThat(status.healthy()).isEqualTo(healthy);
@@ -350,7 +355,8 @@ final class WarningsTest {
             before.remaining(),
             before.consistency(),
             List.of(),
-            List.of());
+            List.of(),
+            MirrorOverview.NONE);
     Rates rates = Rates.between(before, after);
     assertThat(rates).isEqualTo(new Rates(2, 10, 4096, 0, 2));
     assertThat(new StatusSheet(after, rates, new Paint(false)).line())

@@ -36,4 +36,8 @@ public record MirrorFinding(String name, String version, String reason) {
   public String inWords() {
     return name + (version.isEmpty() ? "" : ", version " + version) + ": " + reason;
   }
+
+  public boolean isAboutSame(MirrorFinding other) {
+    return name.equals(other.name) && version.equals(other.version);
+  }
 }

@@ -20,6 +20,7 @@ import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.AccountNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ public final class JobList {
   private final AtomicBoolean isReading = new AtomicBoolean();
   private volatile AccountNames accounts = new AccountNames(List.of());
   private volatile List<JobStatus> lastRead = List.of();
+  private volatile MirrorOverview.Reader mirrors =
+      names -> MirrorOverview.unknown("the proxy is starting");
   private volatile Instant readAt = Instant.EPOCH;
 
   /// @param threads read the jobs for the metrics
@@ -71,6 +74,14 @@ public final class JobList {
       gauge("left", "what the present passes of the jobs have left", kind, JobList::left);
       gauge("errors", "objects that have failed in the jobs", kind, job -> job.progress().errors());
     }
+  }
+
+  public void showMirrors(MirrorOverview.Reader reader) {
+    mirrors = reader;
+  }
+
+  MirrorOverview mirrors() throws InterruptedException {
+    return mirrors.overview(accounts::shown);
   }
 
   private static long left(JobStatus job) {

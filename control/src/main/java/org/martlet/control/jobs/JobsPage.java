@@ -31,10 +31,13 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
   /// The jobs of the cluster.
   public static final String STORED = PATH + "/stored";
 
+  /// The overview of its mirrors, from a process that answers [#STORED].
+  public static final String MIRRORS = PATH + "/mirrors";
+
   /// Not 404, which a server without this page answers.
   public static final int NO_SUCH_NAME = 410;
 
-  /// The response to every request.
+  /// The response to every other request.
   ///
   /// @param hasStored whether the process answers [#STORED]
   public record Report(String instance, boolean hasStored, List<JobStatus> jobs) {}
@@ -68,7 +71,7 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
       return false;
     }
     return request.method().equals("GET")
-        ? request.rawPath().equals(PATH) || request.rawPath().equals(STORED)
+        ? List.of(PATH, STORED, MIRRORS).contains(request.rawPath())
         : request.method().equals("POST") && act(request).isPresent();
   }
 
@@ -80,6 +83,9 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
 
   private Response answer(Request request) throws InterruptedException {
     try {
+      if (request.rawPath().equals(MIRRORS)) {
+        return Response.json(list.mirrors());
+      }
       Optional<Steering.Act> act = act(request);
       if (act.isEmpty()) {
         return report(request.rawPath().equals(STORED) ? list.jobs() : list.services());

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.recon.ClientFigures;
 
 /// The state of a cluster at one moment.
@@ -42,7 +43,8 @@ public record ClusterStatus(
     Remaining remaining,
     Reads consistency,
     List<Erasure> erasure,
-    List<JobSurvey.Line> jobs) {
+    List<JobSurvey.Line> jobs,
+    MirrorOverview mirrors) {
   static final int FORMAT = 1;
 
   /// All processes: nodes, then proxies.

@@ -24,6 +24,7 @@ import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.Rate;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
@@ -35,6 +36,8 @@ import org.martlet.control.recon.NodeReport;
 ///
 /// - Threads: one.
 public final class JobSurvey {
+  private static final String NO_PROXY =
+      "no proxy of this release answers. One that runs by itself must be named in 'proxies' of cluster.toml";
   private static final Control OLDER = Control.impossible("the server runs an older release");
 
   /// - Shape: as JSON, `docs/run/jobs.md`.
@@ -93,22 +96,40 @@ public final class JobSurvey {
     throw new UserMistake("no server answers; 'martlet status' says why");
   }
 
-  /// The jobs that are not complete, and paused services, from servers that have just answered.
-  static List<Line> notable(
+  /// Asks the servers that have just answered.
+  static JobSurvey of(
       StorageNodes nodes, Collection<Endpoint> storage, List<ProxyReading> proxies) {
     List<Endpoint> answering =
         proxies.stream()
             .filter(one -> one.status().node().reachable())
             .map(ProxyReading::proxy)
             .toList();
-    return new JobSurvey(nodes, storage, answering)
-        .list().jobs().stream()
-            .filter(
-                line ->
-                    line.servers().isEmpty()
-                        ? line.job().state() != State.DONE
-                        : line.job().state() == State.PAUSED || tellsOfDeadDisks(line.job()))
-            .toList();
+    return new JobSurvey(nodes, storage, answering);
+  }
+
+  MirrorOverview mirrors() {
+    return teller
+        .map(
+            server ->
+                nodes
+                    .ask(List.of(server), "GET", JobsPage.MIRRORS, strict(MirrorOverview.class))
+                    .get(server))
+        .map(
+            reply ->
+                Optional.ofNullable(reply.message())
+                    .orElseGet(() -> MirrorOverview.unknown(String.valueOf(reply.fault()))))
+        .orElse(MirrorOverview.unknown(NO_PROXY));
+  }
+
+  /// The jobs that are not complete, and paused services.
+  List<Line> notable() {
+    return list().jobs().stream()
+        .filter(
+            line ->
+                line.servers().isEmpty()
+                    ? line.job().state() != State.DONE
+                    : line.job().state() == State.PAUSED || tellsOfDeadDisks(line.job()))
+        .toList();
   }
 
   private static boolean tellsOfDeadDisks(JobStatus service) {
@@ -228,11 +249,7 @@ public final class JobSurvey {
   }
 
   private List<JobStatus> askTeller(String method, String target) throws IOException {
-    Endpoint server =
-        teller.orElseThrow(
-            () ->
-                new IOException(
-                    "no proxy of this release answers. One that runs by itself must be named in 'proxies' of cluster.toml"));
+    Endpoint server = teller.orElseThrow(() -> new IOException(NO_PROXY));
     StorageNodes.Reply<JobsPage.Report> reply =
         Objects.requireNonNull(
             nodes.ask(List.of(server), method, target, strict(JobsPage.Report.class)).get(server));

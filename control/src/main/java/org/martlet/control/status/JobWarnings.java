@@ -64,7 +64,7 @@ final class JobWarnings {
   }
 
   /// For a shell: tenants choose the names of buckets.
-  private static String quoted(String name) {
+  static String quoted(String name) {
     return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
   }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
@@ -14,6 +15,7 @@ import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.hold.Hold;
+import org.martlet.storageservice.mirror.Mirrors;
 import tools.jackson.core.JacksonException;
 
 /// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
@@ -48,11 +50,23 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
 
   /// The earliest import that is open; empty if no server tells of one.
   Optional<Hold> oldestImport() {
-    Response page = nodes.list(Hold.LISTING, ListingPart.first(1).withPrefix(Hold.OPEN), asked);
+    return first(Hold.LISTING, Hold.OPEN, Hold::parse);
+  }
+
+  /// Whether a server tells of a mirror from or to this cluster.
+  boolean hasMirrors() {
+    return first(
+                ObjectPath.container(Mirrors.ACCOUNT, Mirrors.CONTAINER), "", Mirrors.Listed::parse)
+            .isPresent()
+        || first(Hold.LISTING, Hold.RECEIVING, Hold::parse).isPresent();
+  }
+
+  private <T> Optional<T> first(ObjectPath listing, String prefix, Function<String, T> parser) {
+    Response page = nodes.list(listing, ListingPart.first(1).withPrefix(prefix), asked);
     try {
       return ListedRows.page(page.body(), MAX_BYTES).stream()
           .findFirst()
-          .map(row -> Hold.parse(row.name()));
+          .map(row -> parser.apply(row.name()));
     } catch (HttpFault | JacksonException | IllegalArgumentException e) {
       return Optional.empty();
     }

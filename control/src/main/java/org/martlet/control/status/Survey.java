@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.recon.OutboxReport;
@@ -109,6 +110,7 @@ public final class Survey {
     boolean isMoving = !rings.stream().allMatch(ClusterStatus.RingState::settled);
     List<Erasure> erasure = erasure(devices);
     OwnObjects own = new OwnObjects(nodes, this::hasListings);
+    JobSurvey jobs = JobSurvey.of(nodes, firsts(), proxies);
     ClusterStatus status =
         new ClusterStatus(
             ClusterStatus.FORMAT,
@@ -131,7 +133,8 @@ public final class Survey {
             Remaining.of(passes),
             consistency(proxies).status(copies, passes, outbox),
             erasure,
-            JobSurvey.notable(nodes, firsts(), proxies));
+            jobs.notable(),
+            own.hasMirrors() ? jobs.mirrors() : MirrorOverview.NONE);
     return new Warnings(
             status,
             new ClueReading(this, cluster).clues(devices, own.oldestImport()),

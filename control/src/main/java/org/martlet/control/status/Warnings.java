@@ -32,6 +32,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     clues
         .oldestImport()
         .ifPresent(hold -> JobWarnings.findLongImport(hold, health.importWarning(), now, found));
+    new MirrorWarnings(health.mirrorWarning(), now, found).find(status.mirrors());
     lostObjects(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
@@ -60,7 +61,8 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
         status.remaining(),
         status.consistency(),
         status.erasure(),
-        status.jobs());
+        status.jobs(),
+        status.mirrors());
   }
 
   private void lostObjects(Findings found) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 class KeyWarningsTest {
@@ -13,8 +14,26 @@ class KeyWarningsTest {
 
   private static final ClusterStatus NO_NODES =
       new ClusterStatus(
-          1, "", true, List.of(), List.of(), null, null, null, null, null, null, null, null, null,
-          null, null, null, null, null);
+          1,
+          "",
+          true,
+          List.of(),
+          List.of(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          MirrorOverview.NONE);
 
   private static List<String> problems(KeyWatch.Report first, KeyWatch.Report second) {
     Findings found = new Findings(NO_NODES);

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.mirror.MirrorOverview;
 
 /// Parts of a status, well unless said otherwise.
 public final class Samples {
@@ -93,7 +94,8 @@ public final class Samples {
         Remaining.of(passes),
         new ClusterStatus.Reads(true, List.of(), null, List.of()),
         List.of(erasure),
-        List.of());
+        List.of(),
+        MirrorOverview.NONE);
   }
 
   public static ClusterStatus well() {

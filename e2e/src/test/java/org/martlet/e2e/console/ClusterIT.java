@@ -17,7 +17,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.ring.RingFile;
 import org.martlet.e2e.FreePorts;
+import org.martlet.e2e.LocalMirror;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 
 /// What operators see and do at the console.
@@ -34,6 +36,26 @@ class ClusterIT extends ConsoleCase {
     browser.await("/Since (today|yesterday), /.test(document.body.innerText)");
     browser.picture("cluster");
     assertThat(browser.barriers()).isEmpty();
+  }
+
+  @Test
+  @Tag("gate")
+  void operatorsWatchAndBreakAMirror() {
+    try (var s3 = new Tenant(cluster.url(), "test").s3()) {
+      LocalMirror.create(s3, "mirrored");
+    }
+    browser.press("Sign out");
+    browser.press("Open as admin:admin");
+    browser.press("Cluster");
+    browser.press("Mirrors");
+    browser.press("Break test/mirrored to mirrored-copy");
+    browser.press("Break");
+    browser.awaitText("broken");
+    browser.picture("mirrors");
+    assertThat(browser.barriers()).isEmpty();
+    try (var s3 = new Tenant(cluster.url(), "test").s3()) {
+      s3.deleteBucketReplication(delete -> delete.bucket("mirrored"));
+    }
   }
 
   @Test

@@ -6,6 +6,10 @@ import static org.martlet.control.status.Problem.JOB_FAILED;
 import static org.martlet.control.status.Problem.JOB_PAUSED;
 import static org.martlet.control.status.Problem.KEY_UNAVAILABLE;
 import static org.martlet.control.status.Problem.LISTINGS_IMPAIRED;
+import static org.martlet.control.status.Problem.MIRROR_BEHIND;
+import static org.martlet.control.status.Problem.MIRROR_BROKEN;
+import static org.martlet.control.status.Problem.MIRROR_INCOMPLETE;
+import static org.martlet.control.status.Problem.MIRROR_SOURCE_SILENT;
 import static org.martlet.control.status.Problem.NOT_READY;
 import static org.martlet.control.status.Problem.NO_MAJORITY;
 import static org.martlet.control.status.Problem.NO_REPORT;
@@ -24,7 +28,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.status.JobsCommand;
+import org.martlet.e2e.LocalMirror;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.Tenant;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -132,6 +138,51 @@ class ServerRemediesIT extends RemedyCase {
     machine.edit("cluster.toml", text -> text + "\n[health]\nimport_warning = \"1 s\"\n");
 
     site.await(IMPORT_OPEN).says("the import from old", "finish it").runCommand();
+  }
+
+  @Test
+  @Cures({MIRROR_BROKEN, MIRROR_INCOMPLETE, MIRROR_SOURCE_SILENT, MIRROR_BEHIND})
+  void aMirrorIsMended() throws IOException {
+    try (var s3 = new Tenant(machine.url(), "main").s3(Machine.ACCESS_KEY, Machine.SECRET)) {
+      LocalMirror.create(s3, "sent");
+      machine.paste("martlet mirror break sent");
+      site.client().post("/sent-copy", "X-Container-Meta-Quota-Bytes", "1");
+      site.client().put("/sent/o", new byte[9]);
+      site.await(MIRROR_BROKEN).runCommand();
+
+      Warning stuck = site.await(MIRROR_BEHIND).says("is stuck", "such as o", "remove the cause");
+      site.client().post("/sent-copy", "X-Container-Meta-Quota-Bytes", "99");
+      stuck.runCommand();
+      machine.paste("martlet mirror status sent --wait");
+      assertThat(site.client().get("/sent-copy/o").body()).hasSize(9);
+
+      String link =
+          site.client()
+              .put(
+                  "/sent/link",
+                  new byte[0],
+                  "X-Symlink-Target",
+                  "c/o",
+                  "X-Symlink-Target-Account",
+                  "AUTH_other")
+              .headers()
+              .firstValue("X-Object-Version-Id")
+              .orElseThrow();
+      Warning refused = site.await(MIRROR_INCOMPLETE).says("such as link", "Remove the cause");
+      site.client().delete("/sent/link?version-id=" + link);
+      refused.runCommand();
+      site.awaitHealth();
+
+      String before =
+          machine.edit(
+              "cluster.toml",
+              text ->
+                  text.replaceAll("\\[health]\n.*", "") + "\n[health]\nmirror_warning = \"1 s\"\n");
+      site.await(MIRROR_SOURCE_SILENT).runCommand();
+      machine.edit("cluster.toml", text -> before);
+
+      s3.deleteBucketReplication(delete -> delete.bucket("sent"));
+    }
   }
 
   @Test

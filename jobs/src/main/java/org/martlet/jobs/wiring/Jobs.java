@@ -8,6 +8,7 @@ import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.BucketMoves;
 import org.martlet.jobs.EncryptionJob;
 import org.martlet.jobs.imports.ImportJobs;
+import org.martlet.jobs.mirror.MirrorJobs;
 import org.martlet.jobs.restore.RestoreJobs;
 import org.martlet.storageservice.wiring.OwnObjects;
 import org.martlet.storageservice.wiring.StorageService;
@@ -19,7 +20,8 @@ public record Jobs(
     EncryptionJob encryption,
     BucketMoves moves,
     ImportJobs imports,
-    RestoreJobs restores)
+    RestoreJobs restores,
+    MirrorJobs mirrors)
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
@@ -43,7 +45,12 @@ public record Jobs(
             most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
             own.clock());
     return new Jobs(
-        service, encryption, moves, ImportJobs.over(service), RestoreJobs.over(service));
+        service,
+        encryption,
+        moves,
+        ImportJobs.over(service),
+        RestoreJobs.over(service),
+        MirrorJobs.over(service));
   }
 
   /// Has this process take part in the jobs that rewrite or import objects.
@@ -54,6 +61,7 @@ public record Jobs(
     moves.resume(service.storage(), service.layers().mover(), share);
     imports.resume(share);
     restores.resume(share);
+    mirrors.resume(share);
   }
 
   /// For the operators' list, by their kind.
@@ -66,7 +74,9 @@ public record Jobs(
         ImportJobs.KIND,
         imports,
         RestoreJobs.KIND,
-        restores);
+        restores,
+        MirrorJobs.KIND,
+        mirrors);
   }
 
   @Override
@@ -75,5 +85,6 @@ public record Jobs(
     moves.close();
     imports.close();
     restores.close();
+    mirrors.close();
   }
 }

@@ -146,6 +146,7 @@ public final class ProxyService {
     Map<String, StoredJobs> jobs = new HashMap<>(proxy.jobs());
     jobs.put(ApplyJob.NAME, new ApplyJob(cluster.progress(), runtime.clock()));
     runtime.jobs().list().add(jobs, new AccountNames(config.tempAuth().accountPrefixes()));
+    runtime.jobs().list().showMirrors(proxy.mirrors());
     listenAtKeptPort(config.listen(), proxy.http(), runtime);
     return proxy;
   }

@@ -35,6 +35,11 @@ import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
+import org.martlet.common.mirror.Inflow;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
+import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -356,8 +361,73 @@ class ImportedRecordsIT extends NodeCase {
     awaitReclaim(bucket, during);
   }
 
+  private Optional<Instant> horizonAfterReleases() throws Exception {
+    try (var watch = new HorizonWatch(devices, service::holds, Duration.ZERO, runtime.clock())) {
+      watch.read();
+      Optional<Instant> before = watch.known().heldSince();
+      watch.read();
+      assertThat(watch.known().heldSince())
+          .as("a released hold counts until it expires")
+          .isEqualTo(before);
+      for (String ended : holds().list(Hold.ENDED, "", 9)) {
+        holds().delete(ended);
+      }
+      watch.read();
+      return watch.known().heldSince();
+    }
+  }
+
   @Test
   @Order(2)
+  void aSourceHoldsDeletionsHereUntilItIsPastThem() throws Exception {
+    ObjectPath bucket = create("receiving");
+    Timestamp begun = daysAgo(40);
+    Timestamp walked = daysAgo(3);
+    Inflow inflow = new Inflow("1".repeat(16), "2".repeat(16), begun);
+    service.inflows().open(new ClusterCaller("open", begun.toInstant()), bucket, inflow);
+    assertThat(horizonAfterReleases()).hasValue(begun.toInstant());
+    service.inflows().hold(caller(), bucket, inflow, walked);
+    service.inflows().hold(caller(), bucket, inflow, daysAgo(99));
+    assertThat(horizonAfterReleases()).hasValue(walked.toInstant());
+    service.inflows().end(caller(), bucket, inflow);
+    assertThat(horizonAfterReleases()).isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void aMirrorHoldsDeletionsUntilItIsPastThemOrBroken() throws Exception {
+    ObjectPath bucket = create("sending", ListingAttributes.VERSIONING, "true");
+    Timestamp begun = daysAgo(40);
+    Timestamp walked = daysAgo(30);
+    var target = new MirrorTarget(MirrorTarget.Kind.MARTLET, "away", "", "", "c");
+    Mirror mirror =
+        new Mirror(
+            "3".repeat(16),
+            0,
+            target,
+            "",
+            List.of(MirrorRule.forAll()),
+            begun,
+            begun,
+            0,
+            false,
+            Timestamp.ZERO);
+    service.containers().update(caller(), bucket, MirrorSettings.order(mirror));
+    service.holds().add(Hold.of(bucket, mirror, begun));
+    assertThat(horizonAfterReleases()).hasValue(begun.toInstant());
+    service.mirrors().advance(caller(), bucket, mirror, walked);
+    assertThat(horizonAfterReleases()).hasValue(walked.toInstant());
+
+    Place during = deleted(bucket, "during", daysAgo(20));
+    awaitReclaim(bucket, deleted(bucket, "before", daysAgo(50)));
+    assertThat(hasTombstone(during)).isTrue();
+    assertThat(rows(bucket)).containsExactly("during");
+    service.mirrors().breakOff(caller(), bucket, mirror);
+    assertThat(horizonAfterReleases()).isEmpty();
+  }
+
+  @Test
+  @Order(4)
   void theHoldOfADeletedBucketIsReleased() throws Exception {
     send("DELETE", begin("gone"), "");
     begin("open");

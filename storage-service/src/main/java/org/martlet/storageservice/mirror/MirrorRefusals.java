@@ -26,8 +26,7 @@ public record MirrorRefusals(SmallObjects objects) {
     static final Refusals NONE = new Refusals(List.of(), false);
 
     private Refusals with(MirrorFinding one) {
-      if (listed.stream()
-          .anyMatch(old -> old.name().equals(one.name()) && old.version().equals(one.version()))) {
+      if (listed.stream().anyMatch(one::isAboutSame)) {
         return this;
       }
       return listed.size() < MirrorFinding.MAX_LISTED

@@ -1,0 +1,178 @@
+package org.martlet.cli.mirror;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.cli.options.CommandGroup;
+import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.UserApi;
+import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.mirror.InflowStatus;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.jobs.MirrorRequests;
+import org.martlet.proxyserver.jobs.MirrorRequests.MirroredBucket;
+import org.martlet.proxyserver.jobs.MirrorRequests.OneMirror;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `martlet mirror`.
+@Command(
+    name = "mirror",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Watch, verify and repair the replication of buckets to other sites.",
+    subcommands = {
+      MirrorStatusCommand.class,
+      MirrorVerifyCommand.class,
+      MirrorCommand.Retry.class,
+      MirrorCommand.Break.class,
+      MirrorCommand.Resync.class,
+      MirrorCommand.Dismiss.class,
+      MirrorCommand.AcceptRemovals.class
+    })
+public final class MirrorCommand extends CommandGroup {
+  private static final String BEGUN =
+      "A walk has begun. 'martlet mirror status --wait' follows it.";
+
+  @Command(
+      name = "retry",
+      mixinStandardHelpOptions = true,
+      description = {"Send now what is pending or has failed."},
+      footer = {"", ApiCommand.EXIT_CODES})
+  static final class Retry extends MirrorSubcommand {
+    @Mixin private MirrorChoice choice = new MirrorChoice();
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws Refused {
+      api.call(MirrorRequests.RETRY, choice.find(api));
+      out.println(BEGUN);
+    }
+  }
+
+  @Command(
+      name = "break",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Stop a mirror whose destination is away for long, so that tombstones can go.",
+        "It never resumes by itself."
+      },
+      footer = {"", ApiCommand.EXIT_CODES})
+  static final class Break extends MirrorSubcommand {
+    @Mixin private MirrorChoice choice = new MirrorChoice();
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask.")
+    private boolean yes;
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws Refused {
+      OneMirror mirror = choice.find(api);
+      confirm(
+          yes,
+          out,
+          "Nothing is sent until a resync. What is removed here meanwhile may stay at the destination for good, and lifecycle rules no longer wait for it.");
+      api.call(MirrorRequests.BREAK, mirror);
+      out.println("The mirror is broken.");
+    }
+  }
+
+  @Command(
+      name = "resync",
+      mixinStandardHelpOptions = true,
+      description = {"Send all that the destination lacks: after a break, or if it has lost data."},
+      footer = {"", ApiCommand.EXIT_CODES})
+  static final class Resync extends MirrorSubcommand {
+    @Mixin private MirrorChoice choice = new MirrorChoice();
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask.")
+    private boolean yes;
+
+    @Option(names = "--dry-run", description = "Only compare, and show what the destination lacks.")
+    private boolean dryRun;
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws Refused {
+      OneMirror mirror = choice.find(api);
+      if (dryRun) {
+        MirrorVerifyCommand.show(MirrorVerifyCommand.await(api, mirror), out);
+        return;
+      }
+      confirm(
+          yes,
+          out,
+          "This also sends versions that the destination has removed, if it no longer has their tombstones. --dry-run shows what it lacks.");
+      api.call(MirrorRequests.RESYNC, mirror);
+      out.println(BEGUN);
+    }
+  }
+
+  @Command(
+      name = "dismiss",
+      mixinStandardHelpOptions = true,
+      description = {
+        "At a destination: take no more copies from a source that is lost.",
+        "What has arrived stays."
+      },
+      footer = {"", ApiCommand.EXIT_CODES})
+  static final class Dismiss extends MirrorSubcommand {
+    @Parameters(paramLabel = "BUCKET", description = BUCKET)
+    private String bucket = "";
+
+    @Option(
+        names = "--from",
+        paramLabel = "ID",
+        description = "If the bucket has several sources: the id of one.")
+    private Optional<String> from = Optional.empty();
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask.")
+    private boolean yes;
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws Refused {
+      MirroredBucket named = parse(bucket);
+      List<String> ids =
+          api.call(MirrorRequests.SHOW, named).receiving().stream().map(InflowStatus::id).toList();
+      if (ids.isEmpty()) {
+        throw new Refused(404, "nothing is replicated to " + bucket);
+      }
+      if (from.isEmpty() && ids.size() > 1) {
+        throw new UserMistake("--from must name one of: " + String.join(", ", ids));
+      }
+      confirm(yes, out, "If the source comes back, it sends nothing until it resyncs.");
+      api.call(MirrorRequests.DISMISS, named.mirror(from.orElse(ids.getFirst())));
+      out.println("The source is dismissed.");
+    }
+  }
+
+  @Command(
+      name = "accept-removals",
+      mixinStandardHelpOptions = true,
+      description = {
+        "At a destination: let sources remove versions and weaken locks.",
+        "Whoever takes over a source can then destroy the replicas."
+      },
+      footer = {"", ApiCommand.EXIT_CODES})
+  static final class AcceptRemovals extends MirrorSubcommand {
+    @Parameters(paramLabel = "BUCKET", description = BUCKET)
+    private String bucket = "";
+
+    @Option(names = "--off", description = "Refuse that again.")
+    private boolean off;
+
+    @Override
+    void run(UserApi api, PrintWriter out) throws Refused {
+      api.call(MirrorRequests.ACCEPT_REMOVALS, parse(bucket), new MirrorRequests.Removals(!off));
+      out.println(
+          off
+              ? "Sources cannot remove versions here."
+              : "Sources may remove versions here. 'martlet mirror retry' at a source sends what was refused.");
+    }
+  }
+}

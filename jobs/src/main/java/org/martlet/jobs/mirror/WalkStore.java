@@ -1,0 +1,76 @@
+package org.martlet.jobs.mirror;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.martlet.common.json.Json;
+import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.StoredDocument;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.mirror.MirrorGaps;
+import org.martlet.storageservice.mirror.MirrorRefusals;
+import org.martlet.storageservice.mirror.Mirrors.Listed;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+
+/// What the cluster stores about mirrors, besides their settings.
+///
+/// - Errors: a [Failure]. A change may then be stored or not.
+/// - Threads: any; blocks.
+record WalkStore(
+    SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals, InstantSource clock) {
+  private static final int ATTEMPTS = 10;
+
+  /// A field that this release does not know may change what the walk means.
+  private static final ObjectReader STRICT =
+      Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /// A mirror can have one walk for each.
+  enum Purpose {
+    SEND,
+    VERIFY;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  StoredDocument<MirrorWalk> walk(Listed of, Purpose purpose) {
+    return new StoredDocument<>(
+        objects, purpose.word() + "/" + of.name(), WalkStore::decode, Json::bytes);
+  }
+
+  @CanIgnoreReturnValue
+  Optional<MirrorWalk> update(Listed of, Purpose purpose, StoredDocument.Change<MirrorWalk> change)
+      throws InterruptedException {
+    return walk(of, purpose).update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change);
+  }
+
+  /// Also of mirrors that have ended.
+  List<Listed> walked(String after, int limit) throws InterruptedException {
+    String prefix = Purpose.SEND.word() + "/";
+    return objects.list(prefix, prefix + after, limit).stream()
+        .map(name -> Listed.parse(name.substring(prefix.length())))
+        .toList();
+  }
+
+  void forget(Listed ended) throws InterruptedException {
+    gaps.forget(ended.id());
+    refusals.forget(ended.id());
+    objects.delete(walk(ended, Purpose.VERIFY).name());
+    objects.delete(walk(ended, Purpose.SEND).name());
+  }
+
+  private static MirrorWalk decode(byte[] stored) {
+    try {
+      return Json.read(STRICT, stored, MirrorWalk.class);
+    } catch (JacksonException e) {
+      throw new Failure(
+          Failure.Kind.CONFLICT,
+          "This proxy cannot read the mirror's walk. Ask a proxy of the newest release.");
+    }
+  }
+}

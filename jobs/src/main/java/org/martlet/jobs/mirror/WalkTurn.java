@@ -1,0 +1,194 @@
+package org.martlet.jobs.mirror;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorFinding;
+import org.martlet.common.mirror.MirrorRule;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.RowClocks;
+import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.jobs.Rounds;
+import org.martlet.jobs.Run;
+import org.martlet.jobs.mirror.WalkProgress.Phase;
+import org.martlet.remote.SourceFault;
+
+/// One turn at a walk. A row that fails holds up no other, but the walk does not end without it.
+///
+/// - Bound: one page of rows.
+final class WalkTurn implements Run.Work<MirrorWalk> {
+  private static final int FIRST_WAIT_BEATS = 2;
+  private static final int LONGEST_WAIT_BEATS = 150;
+
+  private final Batch.Tools tools;
+  private final WalkStore store;
+  private final WalkPlan plan;
+  private final Duration beat;
+  private volatile WalkProgress progress;
+  private volatile Optional<MirrorWalk.Waiting> waiting;
+  private volatile boolean isOver;
+
+  WalkTurn(Batch.Tools tools, WalkStore store, MirrorWalk walk, Duration beat) {
+    this.tools = tools;
+    this.store = store;
+    this.plan = walk.plan();
+    this.beat = beat;
+    this.progress = walk.progress();
+    this.waiting = walk.waiting();
+  }
+
+  @Override
+  public MirrorWalk beat(MirrorWalk stored, String worker) {
+    return stored.at(progress, waiting, worker);
+  }
+
+  @Override
+  public void lasted(int beats) {
+    isOver = beats >= Rounds.TURN_BEATS;
+  }
+
+  @Override
+  public void run() throws InterruptedException {
+    try {
+      if (sends() && waiting.isPresent() && progress.phase() == Phase.LISTING) {
+        tryAgain();
+      }
+      do {
+        step();
+      } while (!isOver && progress.phase() != Phase.DONE);
+    } catch (SourceFault | RuntimeException problem) {
+      int turns = waiting.map(MirrorWalk.Waiting::turns).orElse(0);
+      Duration pause =
+          new ExponentialBackoff(
+                  beat.multipliedBy(FIRST_WAIT_BEATS), beat.multipliedBy(LONGEST_WAIT_BEATS))
+              .pause(turns);
+      waiting =
+          Optional.of(
+              new MirrorWalk.Waiting(
+                  Obstacle.inWords(problem), turns + 1, store.clock().instant().plus(pause)));
+    }
+  }
+
+  private boolean sends() {
+    return tools.purpose() == WalkStore.Purpose.SEND;
+  }
+
+  private void step() throws SourceFault, InterruptedException {
+    switch (progress.phase()) {
+      case NEW -> begin();
+      case LISTING -> takePage();
+      case LISTED -> end();
+      case DONE -> {}
+    }
+  }
+
+  /// The write that has left a gap gets a moment for its row.
+  private void begin() throws InterruptedException {
+    if (sends()) {
+      Thread.sleep(beat);
+      store
+          .refusals()
+          .remove(
+              tools.mirror(),
+              mended(store.refusals().of(tools.mirror()).listed()),
+              plan.since().equals(Timestamp.ZERO));
+    }
+    progress = progress.in(Phase.LISTING);
+  }
+
+  /// A refused removal whose tombstone is gone can never be sent. It stays listed until a resync.
+  private List<MirrorFinding> mended(List<MirrorFinding> refused) throws InterruptedException {
+    Batch again = Batch.again(tools, refused);
+    List<MirrorFinding> staying =
+        Stream.concat(again.refused().stream(), again.findings().stream()).toList();
+    boolean mayBeForgotten =
+        tools.mirror().has(MirrorRule.Option.REMOVALS)
+            && tools.mirror().completeUntil().isAfter(Timestamp.ZERO);
+    List<MirrorFinding> mended = new ArrayList<>();
+    for (MirrorFinding old : refused) {
+      if (staying.stream().noneMatch(old::isAboutSame)
+          && (!mayBeForgotten || tools.sides().isKnown(tools.bucket(), old))) {
+        mended.add(old);
+      }
+    }
+    return mended;
+  }
+
+  private void takePage() throws InterruptedException {
+    List<RowClocks> page = tools.sides().rows(tools.bucket(), progress.name(), progress.version());
+    if (page.isEmpty()) {
+      progress = progress.in(Phase.LISTED);
+      return;
+    }
+    Timestamp life = tools.sides().settings(tools.bucket()).life();
+    Batch batch =
+        noted(
+            Batch.ofRows(
+                tools,
+                page.stream()
+                    .filter(row -> plan.covers(row) && tools.mirror().concerns(row.name()))
+                    .filter(
+                        row -> row.kind() != RowClocks.Kind.TOMBSTONE || row.data().isAfter(life))
+                    .toList()));
+    List<MirrorFinding> all =
+        Stream.concat(progress.findings().stream(), batch.findings().stream()).distinct().toList();
+    if (sends() && all.size() > MirrorFinding.MAX_LISTED) {
+      throw failed(all);
+    }
+    progress = progress.past(page, batch.changed()).with(all);
+    waiting = Optional.empty();
+  }
+
+  /// In a comparison, this drops the changes that were only on their way.
+  private void tryAgain() throws InterruptedException {
+    progress = progress.with(noted(Batch.again(tools, progress.findings())).findings());
+  }
+
+  private Batch noted(Batch batch) throws InterruptedException {
+    if (!batch.refused().isEmpty()) {
+      store.refusals().add(tools.mirror(), batch.refused());
+    }
+    return batch;
+  }
+
+  private void end() throws SourceFault, InterruptedException {
+    if (!progress.findings().isEmpty()) {
+      Thread.sleep(beat);
+      tryAgain();
+    }
+    if (sends()) {
+      complete();
+    }
+    waiting = Optional.empty();
+    progress = progress.in(Phase.DONE);
+  }
+
+  /// A mirror that was broken meanwhile has sent nothing, without a failure.
+  private void complete() throws SourceFault, InterruptedException {
+    if (!progress.findings().isEmpty()) {
+      throw failed(progress.findings());
+    }
+    Mirror present =
+        tools
+            .sides()
+            .settings(tools.bucket())
+            .mirrors()
+            .find(plan.mirror().id())
+            .filter(found -> !found.broken() && plan.isFor(found))
+            .orElse(null);
+    if (present != null) {
+      tools.sides().hold(tools.bucket(), present, plan.ownUntil());
+      if (plan.until().isAfter(present.completeUntil())) {
+        tools.sides().advance(tools.bucket(), present, plan.until());
+      }
+    }
+  }
+
+  private static Obstacle failed(List<MirrorFinding> findings) {
+    return new Obstacle(
+        "Versions fail (" + findings.size() + "), such as " + findings.getFirst().inWords());
+  }
+}

@@ -1,0 +1,306 @@
+package org.martlet.jobs.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.martlet.common.protocol.RowClocks.Kind.OBJECT;
+import static org.martlet.common.protocol.RowClocks.Kind.TOMBSTONE;
+import static org.martlet.jobs.mirror.MemorySides.BUCKET;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.martlet.common.json.Golden;
+import org.martlet.common.mirror.Inflow;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorFinding;
+import org.martlet.common.mirror.MirrorRule;
+import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.MirrorStatus;
+import org.martlet.common.mirror.MirrorStatus.MirrorState;
+import org.martlet.common.mirror.MirrorTarget;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.storageservice.MemorySmallObjects;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.mirror.MirrorGaps;
+import org.martlet.storageservice.mirror.MirrorRefusals;
+import org.martlet.storageservice.mirror.MirrorRefusals.Refusals;
+import org.martlet.storageservice.mirror.Mirrors.Listed;
+
+class MirrorJobsTest {
+  private volatile Instant now = Instant.parse("2027-01-10T00:00:00Z");
+  private final MemorySides sides = new MemorySides();
+  private final MemorySmallObjects walks = new MemorySmallObjects();
+  private final WalkStore store =
+      new WalkStore(
+          walks,
+          new MirrorGaps(new MemorySmallObjects(), any -> List.of(sides.mirror())),
+          new MirrorRefusals(new MemorySmallObjects()),
+          () -> now);
+  private final MirrorJobs jobs = new MirrorJobs(sides, store, Duration.ofMillis(5));
+
+  @BeforeEach
+  void mirrorOldObjects() {
+    sendTo(MirrorTarget.Kind.MARTLET);
+    sides.listed.add(Listed.of(BUCKET, sides.mirror()));
+    List.of("a", "b", "c", "d").forEach(name -> sides.row(name, OBJECT, daysAgo(99).toInstant()));
+  }
+
+  @AfterEach
+  void close() {
+    jobs.close();
+  }
+
+  private void sendTo(MirrorTarget.Kind kind) {
+    sides.store(
+        new Mirror(
+            "1".repeat(16),
+            0,
+            new MirrorTarget(kind, "far", "", "", "b"),
+            "2".repeat(16),
+            List.of(MirrorRule.forAll(MirrorRule.Option.REMOVALS)),
+            daysAgo(0),
+            daysAgo(0),
+            0,
+            false,
+            Timestamp.ZERO));
+  }
+
+  private Timestamp daysAgo(int days) {
+    return Timestamp.of(now.minus(Duration.ofDays(days)));
+  }
+
+  /// @return what is sent then
+  private List<String> after(int days) throws InterruptedException {
+    now = now.plus(Duration.ofDays(days));
+    sides.sent.clear();
+    for (boolean more = true; more; ) {
+      more = false;
+      for (Listed listed : jobs.after("")) {
+        for (Walker.Work work : jobs.due(listed)) {
+          more |= work.task().run();
+        }
+      }
+    }
+    return sides.sent.stream().sorted().toList();
+  }
+
+  private MirrorStatus status() throws InterruptedException {
+    return jobs.reports().of(BUCKET, name -> name).sending().getFirst();
+  }
+
+  @Test
+  void theFirstWalkSendsWhatExistsAndAnIdleMirrorWritesNothing() throws Exception {
+    assertThat(status().state()).isEqualTo(MirrorState.CATCHING_UP);
+    assertThat(after(0)).containsExactly("a", "b", "c", "d");
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2)).isEqualTo(sides.heldThere);
+    byte[] stored = walks.all.firstEntry().getValue();
+    assertThat(after(6)).isEmpty();
+    assertThat(walks.all.firstEntry().getValue()).isSameAs(stored);
+  }
+
+  @Test
+  void theWeeklyWalkSkipsOldRowsButNotThoseWithLateClocks() throws Exception {
+    after(0);
+    sides.row("upload", OBJECT, daysAgo(1).toInstant());
+    assertThat(after(7)).containsExactly("upload");
+    assertThat(after(7)).isEmpty();
+  }
+
+  @Test
+  void theHoldsStayThroughAnOutageOfAYearAndThenTheRemovalArrives() throws Exception {
+    after(0);
+    Timestamp held = daysAgo(2);
+    sides.isDownAt = name -> true;
+    sides.row("a", TOMBSTONE, now);
+    after(7);
+    after(365);
+    assertThat(status().state()).isEqualTo(MirrorState.STUCK);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(held).isEqualTo(sides.heldThere);
+    sides.isDownAt = name -> false;
+    assertThat(after(1)).containsExactly("a");
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
+  }
+
+  @Test
+  void aGapBehindAWalkCausesAnotherOne() throws Exception {
+    sides.isDownAt = name -> name.compareTo("c") >= 0;
+    assertThat(after(0)).containsExactly("a", "b");
+    store.gaps().report(Optional.empty());
+    sides.isDownAt = name -> false;
+    assertThat(after(1)).containsExactly("a", "b", "c", "c", "d", "d");
+    store.gaps().report(Optional.of(BUCKET));
+    assertThat(status().state()).isEqualTo(MirrorState.CATCHING_UP);
+    assertThat(after(0)).hasSize(4);
+  }
+
+  @Test
+  void aFailingVersionHoldsTheHorizonButNoOtherVersion() throws Exception {
+    sides.failing.add("a");
+    assertThat(after(0)).containsExactly("b", "c", "d");
+    assertThat(status().walk().orElseThrow().waiting()).contains("such as a, version");
+    assertThat(sides.mirror().completeUntil()).isEqualTo(Timestamp.ZERO);
+    sides.failing.clear();
+    assertThat(after(1)).containsExactly("a");
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
+  }
+
+  @Test
+  void failuresAndRefusalsBeyondTheirListsAreNotLost() throws Exception {
+    List<String> names = IntStream.range(0, 130).mapToObj(i -> "n" + i).toList();
+    names.forEach(name -> sides.row(name, OBJECT, daysAgo(99).toInstant()));
+    sides.failing.addAll(names);
+    after(0);
+    assertThat(status().state()).isEqualTo(MirrorState.STUCK);
+    sides.failing.clear();
+    sides.refused.addAll(names);
+    after(1);
+    assertThat(status().state()).isEqualTo(MirrorState.INCOMPLETE);
+    assertThat(status().refused()).hasSize(100);
+    assertThat(status().completeUntil()).isPresent();
+    sides.refused.clear();
+    assertThat(after(7)).containsAll(names);
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
+  }
+
+  @Test
+  void copiesFromAThirdPlaceDoNotSlipBehindTheWalk() throws Exception {
+    Inflow third = new Inflow("3".repeat(16), "4".repeat(16), daysAgo(50));
+    Timestamp upstream = daysAgo(40);
+    sides.settings.set(third.name(), third.text()).set(third.progressName(), upstream.internal());
+    after(0);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(upstream);
+    assertThat(sides.heldThere).as("a circle goes on").isEqualTo(daysAgo(2));
+    sides.row("late", TOMBSTONE, daysAgo(60).toInstant());
+    assertThat(after(7)).contains("late");
+  }
+
+  @Test
+  void theWayBackHoldsNothingUpButAnOpenImportDoes() throws Exception {
+    Inflow back = new Inflow(sides.mirror().targetId(), "4".repeat(16), daysAgo(50));
+    sides.settings.set(back.name(), back.text());
+    after(0);
+    sides.settings.set(
+        ListingAttributes.IMPORT,
+        new BucketImport(BucketImport.State.COPYING, "old", "", "b", daysAgo(0), daysAgo(0), false)
+            .text());
+    after(7);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(9));
+  }
+
+  @Test
+  void aTenantsDeadDestinationIsGivenUpAfterThirtyDaysUntilAResync() throws Exception {
+    sendTo(MirrorTarget.Kind.SWIFT);
+    sides.isDownAt = name -> true;
+    after(0);
+    store.gaps().report(sides.mirror());
+    after(29);
+    assertThat(status().state()).isEqualTo(MirrorState.STUCK);
+    after(2);
+    assertThat(status().state()).isEqualTo(MirrorState.BROKEN);
+    sides.isDownAt = name -> false;
+    assertThat(after(8)).isEmpty();
+    sides.store(sides.mirror().withProgress(1, false, Timestamp.ZERO));
+    assertThat(after(0)).hasSize(4);
+  }
+
+  @Test
+  void aRefusedRemovalStaysListedWhenItsTombstoneIsGone() throws Exception {
+    sides.row("a", TOMBSTONE, now);
+    sides.refused.add("a");
+    after(0);
+    sides.rows.remove("a");
+    sides.refused.clear();
+    after(30);
+    assertThat(status().state()).isEqualTo(MirrorState.INCOMPLETE);
+    sides.store(sides.mirror().withProgress(1, false, Timestamp.ZERO));
+    after(0);
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
+  }
+
+  @Test
+  void newRulesStartTheWalkAgain() throws Exception {
+    after(0);
+    sides.store(sides.mirror().withRules(sides.mirror().rules(), daysAgo(-1)));
+    assertThat(after(1)).hasSize(4);
+  }
+
+  @Test
+  void anotherProxyGoesOnWhereADeadOneHasStopped() throws Exception {
+    sides.isDownAt = name -> name.compareTo("c") >= 0;
+    after(0);
+    sides.isDownAt = name -> false;
+    store.update(
+        sides.listed.getFirst(),
+        WalkStore.Purpose.SEND,
+        old -> old.map(walk -> walk.at(walk.progress(), Optional.empty(), "dead")));
+    assertThat(after(0)).isEmpty();
+    assertThat(after(1)).containsExactly("c", "d");
+  }
+
+  @Test
+  void aPauseOutlastsGaps() throws Exception {
+    sides.isDownAt = name -> true;
+    after(0);
+    sides.isDownAt = name -> false;
+    String name = jobs.list().getFirst().status().name();
+    jobs.find(name).orElseThrow().pause();
+    store.gaps().report(sides.mirror());
+    assertThat(after(8)).isEmpty();
+    assertThat(status().state()).isEqualTo(MirrorState.PAUSED);
+    jobs.find(name).orElseThrow().resume();
+    assertThat(after(0)).hasSize(4);
+  }
+
+  @Test
+  void theDestinationOfADeletedBucketIsToldWhenItIsBack() throws Exception {
+    after(0);
+    MirrorSettings.removal(sides.mirror()).forEach(sides.settings::set);
+    sides.isDownAt = name -> true;
+    after(1);
+    sides.isDownAt = name -> false;
+    after(1);
+    assertThat(sides.isReleased).isTrue();
+    assertThat(jobs.after("")).isEmpty();
+  }
+
+  @Test
+  void aComparisonNamesWhatIsMissingAndSendsNothing() throws Exception {
+    after(0);
+    sides.sent.remove("c");
+    jobs.resume(() -> 1);
+    jobs.verify(BUCKET, sides.mirror());
+    Waiting.await("its end", () -> jobs.verification(BUCKET, sides.mirror()).orElseThrow().done());
+    assertThat(jobs.verification(BUCKET, sides.mirror()).orElseThrow().findings())
+        .extracting(MirrorFinding::name)
+        .containsExactly("c");
+    assertThat(sides.sent).hasSize(3);
+  }
+
+  @Test
+  void aRemoteThatHangsLeavesRoomForOthers() throws Exception {
+    CountDownLatch served = new CountDownLatch(1);
+    try (Turns turns = new Turns()) {
+      for (int i = 0; i < 50; i++) {
+        turns.offer(
+            new Walker.Work("walk" + i, "dead", () -> served.await(1, TimeUnit.HOURS)), () -> {});
+      }
+      turns.offer(new Walker.Work("other", "alive", () -> true), served::countDown);
+      assertThat(served.await(1, TimeUnit.MINUTES)).isTrue();
+    }
+  }
+
+  @Test
+  void storedRecordsAreRead() throws Exception {
+    assertThat(Golden.roundTrip("mirror-walk", MirrorWalk.class).isMidway()).isTrue();
+    assertThat(Golden.roundTrip("mirror-refusals", Refusals.class).listed()).hasSize(1);
+  }
+}

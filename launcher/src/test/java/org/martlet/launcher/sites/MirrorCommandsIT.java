@@ -1,0 +1,142 @@
+package org.martlet.launcher.sites;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.mirror.MirrorCommand;
+import org.martlet.cli.status.StatusCommand;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.runtime.Waiting;
+
+/// An operator's commands on two clusters. The source's queue takes only a few entries.
+@Tag("sites")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MirrorCommandsIT {
+  private static final String EXISTING =
+      Site.ALL + "<ExistingObjectReplication><Status>Enabled</Status></ExistingObjectReplication>";
+  private static final String REMOVALS =
+      Site.ALL + "<DeleteReplication><Status>Enabled</Status></DeleteReplication>";
+
+  private Site here;
+  private Site there;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws Exception {
+    here =
+        new Site(
+            root.resolve("here"),
+            home ->
+                home.edit(ConfigRole.OBJECT_SERVER, toml -> toml.set("store", "mirror_queue", 5)));
+    there = new Site(root.resolve("there"));
+    here.addRemote("far", there.url(), there.key);
+  }
+
+  @AfterAll
+  void stop() {
+    here.close();
+    there.close();
+  }
+
+  private void create(String bucket) {
+    here.versioned(bucket);
+    there.versioned(bucket);
+  }
+
+  private String mirror(int exitCode, String line) {
+    return here.run(exitCode, new MirrorCommand(), line);
+  }
+
+  @Test
+  void existingVersionsArriveOnlyIfTheRuleAsksForThem() {
+    create("old");
+    String first = here.put("/old/a", "one");
+    here.put("/old/a", "two");
+    here.put("/old/gone", "x");
+    here.s3("DELETE", "/old/gone", "");
+    here.replicate("old", "far", Site.ALL);
+    mirror(0, "status old --wait");
+    assertThat(there.get("/old?versions").body()).doesNotContain("<Key>");
+    mirror(0, "verify old");
+
+    here.replicate("old", "far", EXISTING);
+    assertThat(mirror(0, "status main/old --wait")).contains("far:old", "in sync");
+    assertThat(there.get("/old/a").body()).isEqualTo("two");
+    assertThat(there.get("/old/a?versionId=" + first).body()).isEqualTo("one");
+    assertThat(there.get("/old/gone").statusCode()).isEqualTo(404);
+    assertThat(there.run(0, new MirrorCommand(), "status")).contains("main/old");
+
+    there.s3("DELETE", "/old/a?versionId=" + first, "");
+    mirror(0, "resync old --yes");
+    mirror(0, "status old --wait");
+    assertThat(mirror(0, "verify old --to far"))
+        .contains("4 compared, 0 missing or different, 1 changed");
+  }
+
+  @Test
+  void whatAFullQueueHasDroppedInAnOutageArrivesByItself() throws Exception {
+    create("gap");
+    there.run(0, new MirrorCommand(), "accept-removals gap");
+    here.replicate("gap", "far", REMOVALS);
+    String removed = here.put("/gap/removed", "x");
+    here.put("/gap/tagged", "x");
+    mirror(0, "status gap --wait");
+
+    there.api.setKeyDisabled(there.key.id(), true, true);
+    try {
+      IntStream.range(0, 12).forEach(i -> here.put("/gap/" + i, "body"));
+      here.s3("DELETE", "/gap/removed?versionId=" + removed, "");
+      here.s3(
+          "PUT",
+          "/gap/tagged?tagging",
+          "<Tagging><TagSet><Tag><Key>k</Key><Value>late</Value></Tag></TagSet></Tagging>");
+      assertThat(mirror(1, "status gap --wait")).contains("stuck", "At the destination");
+      assertThat(here.run(1, new StatusCommand(), ""))
+          .contains("main/gap to far:gap is stuck", "5 (20 B)");
+    } finally {
+      there.api.setKeyDisabled(there.key.id(), false, true);
+    }
+
+    Waiting.await("both sides", () -> mirror(0, "status gap").contains("in sync"));
+    assertThat(there.get("/gap/11").body()).isEqualTo("body");
+    assertThat(there.get("/gap/removed").statusCode()).isEqualTo(404);
+    assertThat(there.get("/gap/tagged?tagging").body()).contains("late");
+    mirror(0, "verify gap");
+  }
+
+  @Test
+  void aRefusedRemovalIsListedUntilItIsAccepted() {
+    create("kept");
+    here.replicate("kept", "far", REMOVALS);
+    String version = here.put("/kept/a", "x");
+    mirror(0, "status kept --wait");
+    here.s3("DELETE", "/kept/a?versionId=" + version, "");
+    assertThat(mirror(1, "status kept --wait")).contains("incomplete", "accept-removals");
+    there.run(0, new MirrorCommand(), "accept-removals kept");
+    mirror(0, "retry kept");
+    mirror(0, "status kept --wait");
+    assertThat(there.get("/kept/a").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void aBrokenMirrorSendsNothingUntilAResync() {
+    create("cut");
+    assertThat(mirror(1, "verify cut")).contains("is not replicated");
+    assertThat(mirror(1, "status none")).contains("has no bucket none");
+    here.replicate("cut", "far", Site.ALL);
+    mirror(0, "break cut --yes");
+    here.put("/cut/a", "x");
+    assertThat(mirror(1, "retry cut")).contains("is broken");
+    assertThat(mirror(0, "resync cut --dry-run")).contains("a, version", ": missing");
+    mirror(1, "verify cut");
+    mirror(0, "resync cut --yes");
+    mirror(0, "status cut --wait");
+    assertThat(there.get("/cut/a").body()).isEqualTo("x");
+  }
+}
