@@ -90,7 +90,7 @@ class BucketRestoreProbeIT {
               "--undo",
               "--yes",
               "--auth",
-              cluster.url())) {
+              cluster.url() + "/auth/v1.0")) {
         assertThat(undo.exitCode()).as(undo.output()).isZero();
       }
       assertThat(here.swift().get("/many?format=json").body()).isEqualTo(bad);
