@@ -30,6 +30,7 @@ import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.Tenant;
 import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.ReplicationKey;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
@@ -228,6 +229,15 @@ class TwoSitesIT {
         .containsExactly("in/deleted", "in/new");
   }
 
+  @Test
+  void theStoredKeyOfAnOperatorLeadsToNoOtherKey() {
+    for (String call :
+        List.of("iam create-access-key --user-name admin", "sts get-session-token")) {
+      assertThatThrownBy(() -> aws(ReplicationKey.from(siteB.access()), call))
+          .hasMessageContaining("(AccessDenied)");
+    }
+  }
+
   private void create(String bucket, boolean locks) {
     for (S3Client site : List.of(a, b)) {
       site.createBucket(to -> to.bucket(bucket).objectLockEnabledForBucket(locks));
@@ -262,14 +272,18 @@ class TwoSitesIT {
   }
 
   private static String aws(RealMartlet site, String line) {
+    return aws(site.access(), line);
+  }
+
+  private static String aws(RemoteAccess site, String line) {
     var variables =
         Map.of(
             "AWS_ACCESS_KEY_ID",
-            RealS3.ACCESS_KEY,
+            site.login(),
             "AWS_SECRET_ACCESS_KEY",
-            RealS3.SECRET,
+            site.secret(),
             "AWS_DEFAULT_REGION",
-            site.region,
+            "us-east-1",
             "AWS_EC2_METADATA_DISABLED",
             "true");
     try (MartletProcess cli =
