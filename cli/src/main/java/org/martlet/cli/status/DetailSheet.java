@@ -26,7 +26,7 @@ record DetailSheet(ClusterStatus status) {
           Map.entry("lifecycle", "applies the lifecycle rules of buckets"),
           Map.entry("transitions", "moves objects to other storage classes"),
           Map.entry("mirror", "sends the changes of replicated buckets, or looks for lost ones"),
-Map.entry("part-remover", "removes the parts of multipart uploads that nothing needs"),
+          Map.entry("part-remover", "removes the parts of multipart uploads that nothing needs"),
           Map.entry("reconciler", "moves objects that were written under the wrong storage policy"),
           Map.entry("segment-remover", "removes segments that no large object needs"),
           Map.entry("sweeper", "removes fragments that no object needs"),
