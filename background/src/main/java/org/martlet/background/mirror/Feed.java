@@ -40,6 +40,7 @@ final class Feed {
   private static final Duration BETWEEN_GAPS = Duration.ofSeconds(20);
   private static final Duration AFTER_FAULT = Duration.ofSeconds(2);
   private static final Duration WAIT_FOR_ROOM = Duration.ofMillis(250);
+  private static final int MAX_PAGE = 256;
 
   private final QueueId queue;
   private final SenderParts parts;
@@ -160,7 +161,7 @@ final class Feed {
             found.addAll(
                 reader.next(
                     backlog,
-                    Math.ceilDiv(wanted, devices.size()),
+                    Math.min(MAX_PAGE, Math.ceilDiv(wanted, devices.size())),
                     health.retryAfter(now()),
                     now()));
             if (health.isDown()) {

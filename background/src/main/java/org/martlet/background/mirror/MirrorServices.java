@@ -22,8 +22,9 @@ import org.martlet.storageservice.wiring.StorageService;
 /// Makes a node's services for mirrors, and tells its other services which queues their changes
 /// belong in.
 public final class MirrorServices {
-  /// A replica that hangs delays a round by this much.
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /// A replica that hangs delays a round, but a hard disk may need a seek for each entry of a page.
+  private static final Timeouts PATIENCE =
+      new Timeouts(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(10));
 
   private static final int PEERS_AT_ONCE = 32;
 
@@ -47,7 +48,7 @@ public final class MirrorServices {
 
   /// The queues of a device. Mirrors must keep up with their clients, so no budget delays them.
   public static DeviceQueues queuesOn(DeviceCalls device) {
-    return new HttpDeviceQueues(device.unpaced(new Timeouts(PATIENCE, PATIENCE, PATIENCE)));
+    return new HttpDeviceQueues(device.unpaced(PATIENCE));
   }
 
   /// See [Backends#mirrored].

@@ -39,7 +39,7 @@ final class RemoteLoad {
     bytes =
         Counter.builder("martlet.mirror.sent.body")
             .baseUnit("bytes")
-            .description("bytes of their bodies")
+            .description("bytes of the queued bodies that this node has sent to a remote")
             .tag(REMOTE, name)
             .register(metrics);
     failures =

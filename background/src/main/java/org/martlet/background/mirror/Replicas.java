@@ -35,7 +35,8 @@ final class Replicas {
   /// How long the others leave a change to the first primary, without asking.
   static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /// How long a device that has failed is not asked, so that it delays few rounds.
+  /// How long a device that has failed is not asked, besides five times as long as it has made a
+  /// round wait.
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(Replicas.class);
@@ -199,7 +200,7 @@ final class Replicas {
   private <T> void withEach(
       Map<RingDevice, T> work, Workers.Step<Map.Entry<RingDevice, T>> request) {
     Instant now = clock.instant();
-    silent.values().removeIf(since -> Duration.between(since, now).abs().compareTo(SILENCE) > 0);
+    silent.values().removeIf(now::isAfter);
     workers.each(
         work.entrySet().stream().filter(one -> !silent.containsKey(one.getKey())).toList(),
         one -> {
@@ -207,7 +208,10 @@ final class Replicas {
             request.run(one);
           } catch (ReplicaFault e) {
             LOG.debug("a replica does not answer about its queues: {}", e.getMessage());
-            silent.put(one.getKey(), clock.instant());
+            Instant failed = clock.instant();
+            silent.put(
+                one.getKey(),
+                failed.plus(SILENCE).plus(Duration.between(now, failed).multipliedBy(5)));
           }
         });
   }
