@@ -11,7 +11,8 @@ import { isAbout, Problems } from './problems.js';
 /** @import {Cluster, Disk, Machine, Subject} from './model.js' */
 
 /** @param {Machine} machine */
-const zoneOf = ({ recorded, disks }) => (recorded ? (recorded.region ? `${recorded.region}/` : '') + (recorded.zone || 'its own')
+const zoneOf = ({ recorded, disks }) => (recorded
+  ? (recorded.region ? `${recorded.region}/` : '') + (recorded.zone || 'its own')
   : [...new Set(disks.flatMap(disk => disk.objects?.zone ?? []))].join(', '));
 
 /** @param {Disk} disk */

@@ -6,7 +6,8 @@
  * @import {Device, Placed, Server, Status} from './status.js'
  * @typedef {'staying' | 'draining' | 'lost'} Presence
  * @typedef {{name: string, bytes: number, presence: Presence, in_rings: boolean, share: number}} RecordedDisk
- * @typedef {{name: string, address: string, zone: string, region?: string, presence: Presence, disks: RecordedDisk[]}} Member
+ * @typedef {{name: string, address: string, zone: string, region?: string, presence: Presence,
+ *   disks: RecordedDisk[]}} Member
  * @typedef {{by: string, started_millis: number, state: 'RUNNING' | 'DONE' | 'STOPPED', changes: string[],
  *   reasons: string[],
  *   figures: Record<'step' | 'steps' | 'copied' | 'bytes' | 'partitions' | 'seconds_left', number>}} Progress
