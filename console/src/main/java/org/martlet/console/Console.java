@@ -43,7 +43,7 @@ public final class Console implements HttpHandler {
   /// What the proxy answers and judges. Pages do not reach the route that lends an account's keys.
   private static final Pattern OF_THE_PROXY =
       Pattern.compile(
-          "/(v1|s3)/.*|/info|/api/v1/(users|groups|password|keys|policies|policy-warnings|access|buckets|identity|audit|cluster|jobs|usage)(/.*)?",
+          "/(v1|s3)/.*|/info|/api/v1/(users|groups|password|keys|policies|policy-warnings|access|buckets|identity|audit|cluster|jobs|mirrors|usage)(/.*)?",
           Pattern.DOTALL);
 
   private static final String NOTHING_RUNS = "sandbox; default-src 'none'";

@@ -32,7 +32,10 @@ class MirrorAtOldProxyIT {
       }
       young.client().createContainer("plain");
       Path file = data.resolve("etc/cluster.toml");
-      Files.writeString(file, Files.readString(file).replaceAll("(?m)^format = .*", ""));
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceAll("(?m)^(format|expiry_keeps_versions|fragments_survive_zones) = .*", ""));
       int port = FreePorts.find(1).getFirst();
       Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
       variables.put("MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", Integer.toString(port));
