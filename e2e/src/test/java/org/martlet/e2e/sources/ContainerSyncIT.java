@@ -47,6 +47,6 @@ class ContainerSyncIT {
     Waiting.await("the object", () -> destination.get("/synced/one").statusCode() == 200);
     source.delete("/synced/one");
     Waiting.await("its deletion", () -> destination.list("synced").isEmpty());
-    assertThat(source.post("/synced", TO, "").statusCode()).isEqualTo(204);
+    assertThat(source.delete("/synced").statusCode()).isEqualTo(204);
   }
 }

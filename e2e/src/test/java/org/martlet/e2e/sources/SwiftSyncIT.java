@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.mirror.MirrorCommand;
 import org.martlet.cli.remote.RealmCommand;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
@@ -282,6 +283,12 @@ class SwiftSyncIT {
       swift.start();
     }
     awaitEqual(martlet.client(), swift.client(), "/outward");
+
+    Operator operator = new Operator(martlet);
+    operator.run(new MirrorCommand(), 0, "verify", "test/outward");
+    ok(swift.client().delete("/outward/empty"));
+    assertThat(operator.run(new MirrorCommand(), 1, "verify", "test/outward"))
+        .contains("empty", "deleted there");
   }
 
   @Test

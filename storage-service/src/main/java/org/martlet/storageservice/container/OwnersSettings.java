@@ -54,7 +54,7 @@ final class OwnersSettings {
       settings.add(new Setting("ownership controls", Action.PUT_BUCKET_OWNERSHIP_CONTROLS));
     }
     if (container.mirrors().containerSync().isPresent()) {
-      settings.add(new Setting("container sync", Action.CONFIGURE_CONTAINER));
+      settings.add(new Setting("container sync", Action.CHANGE_ACCOUNT));
     }
     if (container.mirrors().needVersioning()) {
       settings.add(new Setting("replication", Action.PUT_REPLICATION_CONFIGURATION));
