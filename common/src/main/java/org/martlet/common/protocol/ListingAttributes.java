@@ -50,6 +50,9 @@ public final class ListingAttributes {
   /// Set if the mirrors that send to a bucket may remove its versions, and weaken their locks.
   public static final String ACCEPTS_REMOVALS = CONTAINER + "Accepts-Removals";
 
+  /// The account of the last source whose mirror has opened a bucket, as a digest.
+  public static final String SOURCE_ACCOUNT = CONTAINER + "Source-Account";
+
   /// Set once a mirror has brought a version with the id of another store.
   public static final String MIRRORED_IDS = CONTAINER + "Mirrored-Ids";
 

@@ -20,6 +20,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.MirrorRule.Option;
 import org.martlet.common.mirror.Replica;
 import org.martlet.common.mirror.ReplicationStatus;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.remote.MemorySource;
@@ -282,6 +283,20 @@ class ReplicasIT extends MirrorCase {
                         "AUTH_other"))
                 .reason())
         .contains("another account");
+  }
+
+  @Test
+  void aTenantInASharedAccountRefersOnlyToItsOwnReplicas() throws Exception {
+    pair(ALL);
+    ObjectPath links = target;
+    ObjectPath other = create("shared");
+    forger = text -> text.replace("AUTH_test", "AUTH_shop");
+    String id = put("o", "", "X-Symlink-Target", "shared/o");
+    assertThat(copy("o", id).reason()).contains("container shared");
+    target = other;
+    destination.open(caller(), source, mirror.withTargetId(""));
+    target = links;
+    assertArrives("o", id);
   }
 
   private record OneBucket(String bucket, String transactionId, Instant at) implements Caller {

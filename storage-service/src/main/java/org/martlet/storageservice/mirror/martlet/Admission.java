@@ -272,7 +272,9 @@ record Admission(
     if (!mayReferTo.test(named)) {
       throw new Failure(
           Failure.Kind.INVALID,
-          "It refers to the container " + named + ", into which the key may not replicate.");
+          "It refers to the container "
+              + named
+              + ", into which the source does not or may not replicate.");
     }
     return named;
   }

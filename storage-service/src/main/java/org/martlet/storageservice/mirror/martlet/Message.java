@@ -2,6 +2,8 @@ package org.martlet.storageservice.mirror.martlet;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.google.common.hash.Hashing;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.martlet.common.model.Timestamp;
 
@@ -9,6 +11,10 @@ import org.martlet.common.model.Timestamp;
 ///
 /// @param account like `bucket`, the source's own name. Links and manifests may have it
 record Message(String mirror, String account, String bucket, Ask ask) {
+  String accountDigest() {
+    return Hashing.sha256().hashString(account, StandardCharsets.UTF_8).toString();
+  }
+
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "to")
   @JsonSubTypes({
     @JsonSubTypes.Type(value = Open.class, name = "open"),

@@ -4,9 +4,11 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
@@ -46,7 +48,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
               message,
               bucket,
               settings,
-              other -> mayReplicate(caller, ObjectPath.container(bucket.account(), other)),
+              other -> mayReferTo(caller, message, ObjectPath.container(bucket.account(), other)),
               store.clock().instant());
       try {
         return Json.bytes(new Call(this, caller, admission, lent).answer());
@@ -64,6 +66,16 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
           Failure.Kind.INVALID,
           "The destination does not understand the message. If the source has a later release, upgrade it.");
     }
+  }
+
+  /// The tenants of a source may share one key, and one account here.
+  private boolean mayReferTo(Caller caller, Message message, ObjectPath container) {
+    return mayReplicate(caller, container)
+        && (container.account().equals(message.account())
+            || message
+                .accountDigest()
+                .equals(
+                    store.containers().info(container).header(ListingAttributes.SOURCE_ACCOUNT)));
   }
 
   private boolean mayReplicate(Caller caller, ObjectPath path) {
@@ -180,6 +192,15 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
           new FollowUp(caller),
           admission.bucket(),
           new Inflow(open.bucketId(), mirror, open.begun()));
+      if (!admission.message().account().equals(admission.bucket().account())) {
+        receiver
+            .store
+            .containers()
+            .update(
+                new FollowUp(caller),
+                admission.bucket(),
+                Headers.of(ListingAttributes.SOURCE_ACCOUNT, admission.message().accountDigest()));
+      }
       return Receipt.of(id);
     }
 
