@@ -16,7 +16,7 @@ import org.martlet.storageservice.object.Retention;
 
 /// Which of a source's locks replace those of a destination. They have the order in which devices
 /// merge them, by the clocks of their origin.
-record LockChanges(VersionContent there, Function<Register, Stamped> here, Instant now) {
+record LockChanges(VersionContent there, Function<Register, Stamped> here) {
   private static final List<Register> LOCKS = List.of(Register.RETENTION, Register.LEGAL_HOLD);
 
   /// An extended retention keeps its clock, and one in compliance mode can only be extended.
@@ -38,10 +38,10 @@ record LockChanges(VersionContent there, Function<Register, Stamped> here, Insta
     return due;
   }
 
-  private boolean weakens(Register kind, Stamped offered, Stamped own) {
+  private static boolean weakens(Register kind, Stamped offered, Stamped own) {
     return kind == Register.LEGAL_HOLD
         ? offered.value().isEmpty() && !own.value().isEmpty()
-        : retention(own).until() > Math.max(now.getEpochSecond(), retention(offered).until());
+        : retention(own).until() > retention(offered).until();
   }
 
   /// Ends the locks that the source has set before it removed a version: its tombstone no longer

@@ -100,7 +100,7 @@ record Plan(List<Step> steps, Receipt receipt) {
     if (isLater(there, here, Register.ACL)) {
       steps.add(Step.ACL);
     }
-    var locks = new LockChanges(there, here::register, now);
+    var locks = new LockChanges(there, here::register);
     boolean weakens = offer.terms().weakens();
     if (!locks.due(weakens && consents).isEmpty()) {
       steps.add(Step.LOCKS);

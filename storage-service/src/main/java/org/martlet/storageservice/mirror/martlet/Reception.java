@@ -133,7 +133,7 @@ final class Reception {
       writes.decide(
           version(),
           now ->
-              new LockChanges(offer.content(), kind -> Stamped.of(now, kind), clock.instant())
+              new LockChanges(offer.content(), kind -> Stamped.of(now, kind))
                   .due(consents && offer.terms().weakens()));
     }
   }

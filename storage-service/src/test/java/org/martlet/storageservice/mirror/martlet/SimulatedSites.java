@@ -214,6 +214,8 @@ final class SimulatedSites {
                   .min(Comparator.naturalOrder())
                   .orElseThrow()
               : Timestamp.of(clock.instant());
+      // A hold ends a day after its successor has come.
+      clock.advance(Duration.ofDays(1));
       home.reclaim(horizon);
       far.reclaim(horizon);
     }
