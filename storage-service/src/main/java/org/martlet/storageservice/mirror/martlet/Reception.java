@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
@@ -151,12 +152,22 @@ final class Reception {
 
   @CanIgnoreReturnValue
   private boolean choose(ObjectHead head) throws InterruptedException {
-    boolean isDue = offer.state().exists() && offer.chosenAt().isAfter(head.madeCurrent());
-    if (isDue) {
-      displaceBelow(offer.chosenAt());
-      writes.choose(version(), offer.chosenAt());
+    Timestamp at = offer.chosenAt();
+    Timestamp known = head.madeCurrent();
+    if (!offer.state().exists() || at.equals(Timestamp.ZERO)) {
+      return false;
     }
-    return isDue;
+    // A source whose chosen version is gone names its newest one, and may get a newer one later.
+    if (!at.isAfter(known)
+        && LockableVersion.isSameWrite(at, known)
+        && offer.state().clock().isAfter(records.look(Optional.empty()).data())) {
+      at = new Timestamp(known.ticks(), known.offset() + 1);
+    }
+    if (at.isAfter(known)) {
+      displaceBelow(at);
+      writes.choose(version(), at);
+    }
+    return at.isAfter(known);
   }
 
   /// Puts the source's delete marker in front of a version that would be current here. If lifecycle
