@@ -238,7 +238,7 @@ final class Reception {
   }
 
   private void mark(VersionState marker) throws InterruptedException {
-    displaceBelow(marker.clock());
+    displaceBelow(marker.version().isNull() ? marker.clock() : marker.moment());
     writes.mark(marker);
   }
 

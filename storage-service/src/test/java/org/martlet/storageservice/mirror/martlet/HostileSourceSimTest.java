@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,11 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.MirrorRule.Option;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.ManualClock;
 import org.martlet.common.runtime.Seeds;
+import org.martlet.storageservice.mirror.VersionState;
 import tools.jackson.core.JacksonException;
 
 /// Forges messages from the fields of real ones, for a bucket that accepts no removals.
@@ -80,6 +84,45 @@ class HostileSourceSimTest {
                   .as("%s after %s", version, forged)
                   .isTrue());
     }
+  }
+
+  @Test
+  void aBackdatedDeleteMarkerDoesNotAgeTheVersionBelowIt() throws Exception {
+    source.mirrorTo(target, Option.EXISTING, Option.MARKERS);
+    VersionId old = source.put();
+    source.walk();
+    clock.advance(Duration.ofDays(365));
+    Offer sent =
+        ((Message.Apply)
+                source.asked.stream()
+                    .filter(Message.Apply.class::isInstance)
+                    .findFirst()
+                    .orElseThrow())
+            .offer();
+    Timestamp now = Timestamp.of(clock.instant());
+    var marker =
+        new VersionState(
+            VersionState.Kind.MARKER,
+            new Timestamp(old.moment().ticks() + 1, old.moment().offset()),
+            now,
+            "",
+            Optional.empty());
+
+    target.receive(
+        source,
+        new Message.Apply(
+            new Offer(
+                sent.name(),
+                marker,
+                sent.terms(),
+                Optional.empty(),
+                Timestamp.ZERO,
+                Optional.empty(),
+                now),
+            false));
+
+    assertThat(target.name.head(marker.version()).isMarker()).isTrue();
+    assertThat(target.name.head(old).has(Register.DISPLACED)).isTrue();
   }
 
   private void destroyAll() throws Exception {
