@@ -10,6 +10,8 @@ import java.util.StringJoiner;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Md5;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceVersion;
 import org.martlet.storageservice.object.Retention;
@@ -39,6 +41,13 @@ record Outgoing(
 
   boolean isIn(SourceVersion copy) {
     return copy.size() == size && stamp().equals(copy.metadata().get(STAMP));
+  }
+
+  /// The moment of the version that a copy was made from; zero if it does not tell.
+  static Timestamp momentIn(SourceVersion copy) {
+    Timestamp moment =
+        ObjectHead.parseClock(copy.metadata().getOrDefault(STAMP, "").split("-", 2)[0]);
+    return moment == null ? Timestamp.ZERO : moment;
   }
 
   Headers headers() {

@@ -81,10 +81,11 @@ final class S3Delivery {
   }
 
   /// A store without versioning gets only the version that it should show.
-  private boolean hasNoPlace() throws InterruptedException {
+  private boolean hasNoPlace() throws SourceFault, InterruptedException {
     return !there.keepsVersions()
         && !(Showing.of(subject, head, here) instanceof Showing.Version shown
-            && shown.head().version().equals(head.version()));
+            && shown.head().version().equals(head.version())
+            && there.look(Optional.empty()).filter(copy -> stays(copy, shown)).isEmpty());
   }
 
   private Optional<SourceVersion> copyOf(Outgoing version) throws SourceFault {
@@ -151,7 +152,7 @@ final class S3Delivery {
         return false;
       }
     }
-    if ((shown.isPresent() ? isWrittenThere(shown.get(), wanted.since()) : isDeletedThere(wanted))
+    if ((shown.isPresent() ? stays(shown.get(), wanted) : isDeletedThere(wanted))
         || isStillToCome(of, version)) {
       return false;
     }
@@ -164,6 +165,12 @@ final class S3Delivery {
       throw changed();
     }
     note(of, SentNote.Result.SENT, id);
+  }
+
+  /// A version that is not current here replaces no newer one.
+  private static boolean stays(SourceVersion shown, Showing.Version wanted) {
+    return isWrittenThere(shown, wanted.since())
+        || (!wanted.isCurrent() && Outgoing.momentIn(shown).isAfter(wanted.head().data()));
   }
 
   /// Whether a client of the destination has written it, later than the change here.
@@ -228,7 +235,11 @@ final class S3Delivery {
       Outgoing own = here.describe(version.head(), version.rule());
       return there
           .look(Optional.empty())
-          .map(shown -> own.isIn(shown) ? Compared.EQUAL : other(shown, version.since()))
+          .map(
+              shown ->
+                  own.isIn(shown) || (!version.isCurrent() && stays(shown, version))
+                      ? Compared.EQUAL
+                      : other(shown, version.since()))
           .orElse(new Compared(Compared.Kind.DIFFERENT, "It is deleted at the destination."));
     }
     return Compared.EQUAL;

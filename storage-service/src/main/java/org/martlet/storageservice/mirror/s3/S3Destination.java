@@ -1,5 +1,7 @@
 package org.martlet.storageservice.mirror.s3;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorTarget;
@@ -44,6 +46,13 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
     return versions == S3Bucket.Versions.KEPT ? "" : UNVERSIONED;
   }
 
+  /// The other containers whose content the manifests of a bucket can bring along.
+  public static List<ObjectPath> segmentsOf(ObjectPath bucket) {
+    return Stream.of("_segments", "+segments")
+        .map(end -> ObjectPath.container(bucket.account(), bucket.container() + end))
+        .toList();
+  }
+
   private static Failure unfit(Mirror mirror, String why) {
     return new Failure(
         Failure.Kind.INVALID, "The destination bucket " + mirror.target() + " " + why);
@@ -65,7 +74,8 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
     var here =
         new StoredName(
             new LocalVersions(layers.foreign(), containers, caller, subject.path()),
-            layers.objects());
+            layers.objects(),
+            subject.mirror());
     return new S3Delivery(
         subject,
         here,

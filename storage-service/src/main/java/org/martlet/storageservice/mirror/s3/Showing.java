@@ -10,7 +10,8 @@ import org.martlet.storageservice.mirror.Subject;
 /// What the destination should show as a name's current version.
 sealed interface Showing {
   /// @param since when it became current here
-  record Version(ObjectHead head, MirrorRule rule, Timestamp since) implements Showing {}
+  record Version(ObjectHead head, MirrorRule rule, Timestamp since, boolean isCurrent)
+      implements Showing {}
 
   record Deletion(Timestamp since) implements Showing {}
 
@@ -35,7 +36,7 @@ sealed interface Showing {
               isNew || (since.isAfter(current.data()) && subject.ruleAt(since).isPresent()));
       Optional<MirrorRule> rule = own.ruleFor(current);
       if (rule.isPresent()) {
-        return new Version(current, rule.get(), since);
+        return new Version(current, rule.get(), since, true);
       }
     } else if (current.isMarker()
         && subject.ruleAt(since).isPresent()
@@ -47,7 +48,7 @@ sealed interface Showing {
       Optional<MirrorRule> rule =
           head.isLive() ? subject.mirror().covering(subject.name(), head) : Optional.empty();
       if (rule.isPresent()) {
-        return new Version(head, rule.get(), head.data());
+        return new Version(head, rule.get(), head.data(), false);
       }
     }
     return new Anything();

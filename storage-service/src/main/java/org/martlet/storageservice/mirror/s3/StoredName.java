@@ -33,7 +33,7 @@ import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.object.Retention;
 
 /// A name on this cluster's devices. S3 has no links and no manifests, so those give their content.
-record StoredName(LocalVersions records, Objects objects) implements NameHere {
+record StoredName(LocalVersions records, Objects objects, Mirror sending) implements NameHere {
   private static final int NEWEST = 100;
   private static final long LEAST_PART = 5L << 20;
   private static final long USUAL_PART = 64L << 20;
@@ -224,7 +224,8 @@ record StoredName(LocalVersions records, Objects objects) implements NameHere {
           new ConfinedCaller(
               records.caller().transactionId(),
               records.caller().at(),
-              UploadNames.bucketOf(records.path())),
+              UploadNames.bucketOf(records.path()),
+              sending),
           records.path(),
           how);
     } catch (Failure failure) {
@@ -232,7 +233,7 @@ record StoredName(LocalVersions records, Objects objects) implements NameHere {
         throw failure;
       }
       throw new ObjectRefusal(
-          "Its target or a segment is missing, has changed, or is outside the bucket and its container of segments.");
+          "Its target or a segment is missing, has changed, or is outside the rules' prefixes in the bucket and its container of segments.");
     }
   }
 }

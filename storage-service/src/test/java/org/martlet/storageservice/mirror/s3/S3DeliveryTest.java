@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Headers;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorTarget;
@@ -89,6 +90,45 @@ class S3DeliveryTest {
     assertThat(world.differences())
         .map(Compared::kind)
         .containsExactly(Compared.Kind.MISSING, Compared.Kind.DIFFERENT);
+  }
+
+  @Test
+  void aStoreWithoutVersioningKeepsWhatItsOwnClientsWroteLater() {
+    World world = new World(1, false);
+    world.put();
+    world.copies.add(
+        Optional.of(
+            new SourceVersion(
+                "b",
+                "c",
+                "null",
+                Instant.MAX,
+                "theirs",
+                1,
+                Map.of(),
+                Map.of(),
+                SourceVersion.S3.PLAIN)));
+    world.drain();
+    assertThat(world.writes).isZero();
+  }
+
+  @Test
+  void whatLifecycleRulesRemoveRollsNoCopyBack() {
+    for (boolean keepsVersions : List.of(true, false)) {
+      World world = new World(1, keepsVersions);
+      world.put();
+      world.put();
+      world.walk();
+      Optional<SourceVersion> newest = world.shown();
+      Timestamp midnight = Days.begin(1);
+      world
+          .write(new VersionId(midnight))
+          .set(BackendHeaders.DELETE_MARKER, "true")
+          .set(BackendHeaders.DATA_TIMESTAMP, midnight.internal());
+      world.write(world.newestBodies().getFirst());
+      world.drain();
+      assertThat(world.shown()).isEqualTo(newest);
+    }
   }
 
   private static final class World implements NameHere {
