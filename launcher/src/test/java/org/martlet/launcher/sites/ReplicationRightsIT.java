@@ -132,6 +132,9 @@ class ReplicationRightsIT {
         Site.configuration("x", "copies", Site.ALL).replace("martlet:replication::x", "aws:s3::");
     allow(near, "books", "main:clerk", "s3:PutReplicationConfiguration s3:GetObject");
     assertThat(set(clerk, "books", local)).startsWith("403").contains("s3:GetObjectVersion");
+    near.s3("PUT", "/books?acl", "", "x-amz-acl", "public-read");
+    allow(near, "books", "main:clerk", "s3:PutReplicationConfiguration s3:GetObjectVersion");
+    assertThat(set(clerk, "books", local)).startsWith("403").contains("s3:GetObject");
     allow(near, "books", "main:clerk", "s3:*");
     assertThat(set(clerk, "books", local)).startsWith("403").contains("Only an owner");
     assertThat(set(near.key, "books", local)).isEqualTo("200");

@@ -19,7 +19,9 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.mirror.Mirrors;
+import org.martlet.storageservice.mirror.s3.S3Destination;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.policy.Principal;
@@ -56,12 +58,7 @@ public record BucketReplication(Containers containers, Mirrors mirrors, Remotes 
     ContainerInfo info = containers.fresh(caller, bucket);
     Map<MirrorTarget, List<MirrorRule>> wanted = new LinkedHashMap<>();
     for (var rules : ReplicationReader.read(document).entrySet()) {
-      for (MirrorRule rule : rules.getValue()) {
-        SENDING.forEach(
-            action ->
-                caller.must(
-                    Effect.onEach(action, bucket, rule.filter().prefix().orElse("")), info));
-      }
+      SENDING.forEach(action -> mustOnAll(caller, action, bucket, rules.getValue()));
       NamedDestination named = rules.getKey();
       wanted.put(
           named.remote().isEmpty()
@@ -69,12 +66,28 @@ public record BucketReplication(Containers containers, Mirrors mirrors, Remotes 
               : elsewhere(request, bucket, named),
           rules.getValue());
     }
+    wanted.forEach(
+        (target, rules) ->
+            S3Destination.segmentsOf(bucket).stream()
+                .filter(
+                    segments ->
+                        target.kind() == MirrorTarget.Kind.S3
+                            && containers.known(segments).exists())
+                .forEach(segments -> mustOnAll(caller, Action.GET_OBJECT, segments, rules)));
     if (ContainerVersioning.of(info) != Versioning.ON) {
       throw invalid(
           "Versioning must be 'Enabled' on the bucket to apply a replication configuration.");
     }
     replace(caller, bucket, wanted);
     return Response.empty(200);
+  }
+
+  /// A public ACL of the bucket does not count: objects can have private ones.
+  private void mustOnAll(Caller caller, Action action, ObjectPath bucket, List<MirrorRule> rules) {
+    ContainerInfo info = containers.known(bucket).forObject(PublicAcl.NOBODY);
+    rules.forEach(
+        rule ->
+            caller.must(Effect.onEach(action, bucket, rule.filter().prefix().orElse("")), info));
   }
 
   /// DeleteBucketReplication.
