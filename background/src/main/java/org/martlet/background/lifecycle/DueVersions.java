@@ -78,6 +78,9 @@ final class DueVersions {
     if (Days.of(view.merged().registerClock(Register.DISPLACED)) > wanted.last()) {
       return Outcome.STAYS;
     }
+    if (isMarker && container.owesMarker(listed.name(), written.get())) {
+      return Outcome.STAYS;
+    }
     if (container.owes(listed.name(), view)) {
       return Outcome.LEFT;
     }

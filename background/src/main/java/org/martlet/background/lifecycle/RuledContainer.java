@@ -8,9 +8,11 @@ import org.martlet.background.backend.ObjectView;
 import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorSettings;
 import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
@@ -68,6 +70,18 @@ record RuledContainer(
   /// Whether a mirror has yet to send this version, which must not be removed before.
   boolean owes(String name, ObjectView version) {
     return version.live().filter(head -> ReplicationStatus.isOwed(mirrors, name, head)).isPresent();
+  }
+
+  /// The same for a delete marker. It has no status, so only a walk proves that it was sent.
+  boolean owesMarker(String name, Timestamp clock) {
+    return mirrors.stream()
+        .anyMatch(
+            mirror ->
+                !mirror.broken()
+                    && mirror.concerns(name)
+                    && mirror.sendsMarker(name, clock)
+                    && !mirror.sends(name, MirrorRule.Option.REMOVALS)
+                    && !mirror.completeUntil().isAfter(clock));
   }
 
   ObjectPath object(String name) {

@@ -186,7 +186,8 @@ final class AccountReferences {
     if (listing.receives()) {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNAVAILABLE,
-          container + " receives replicas, so the account's segments stay");
+          container
+              + " receives replicas, so the account's segments stay; if it does not, remove its X-Container-Sync-Key");
     }
     Set<String> records = listing.imports();
     boolean isNew = imports.addAll(records) && hasRead;
