@@ -187,7 +187,7 @@ public final class FragmentUpload implements AutoCloseable {
     Duration grace =
         acrossZones.holds(fanout.plan().stored())
             ? devices.config().grace(Duration.ofNanos(now - endedAt))
-            : devices.config().patience();
+            : devices.config().grace(devices.config().postQuorumTimeout());
     graceEnd = now + grace.toNanos();
   }
 
