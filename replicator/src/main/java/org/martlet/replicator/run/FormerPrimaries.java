@@ -3,7 +3,9 @@ package org.martlet.replicator.run;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.common.ring.Ring;
@@ -41,9 +43,16 @@ final class FormerPrimaries {
     int majority = former.size() / 2 + 1;
     return left.size() == former.size()
         || (left.size() >= majority
-            && holding.horizon().get().mayBeHeld()
+            && mayBeNew(record)
             && left.stream().filter(holding.isThis().or(device -> has(device, record))).count()
                 >= majority);
+  }
+
+  /// Until the horizon is read, only a clock shows that the cluster takes copies at all.
+  private boolean mayBeNew(RecordEntry record) {
+    Horizon horizon = holding.horizon().get();
+    return horizon.heldSince().isPresent()
+        || (horizon.mayBeHeld() && ForeignClock.is(record.clocks().data().timestamp()));
   }
 
   private boolean has(RingDevice device, RecordEntry record) {
