@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,7 +181,8 @@ class AgreedReadsIT {
     assertThat(text(get(VERSIONED, "true"))).isEqualTo("second");
   }
 
-  @Test
+  /// Repeated, because the read looks again while its write-back brings the choice.
+  @RepeatedTest(value = 20, name = "choice {currentRepetition}")
   void aVersionThatWasMadeCurrentWinsAgainstNewerOnes() throws Exception {
     put(List.of(1, 2), 1, "first", VERSIONED, "true");
     put(ALL, 2, "second", VERSIONED, "true");

@@ -5,6 +5,7 @@ import com.google.common.hash.Hashing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendFields;
@@ -32,8 +33,15 @@ final class StateDigests {
     boolean choosesVersion =
         BackendFields.isTrue(call.headers(), BackendHeaders.VERSIONED)
             && !call.headers().contains(BackendHeaders.OBJECT_VERSION);
-    return of(
-        shown, clocks, choosesVersion ? rivals(call.device().store(), shown, clocks) : List.of());
+    List<IndexedObject> others =
+        choosesVersion ? rivals(call.device().store(), shown, clocks) : List.of();
+    // A choice may have come since the record was found. Together, they would pass for the state of
+    // a device that lacks the chosen version, so this response must agree with no other.
+    if (others.stream().anyMatch(other -> other.key().facet() == Facet.CHOICE)
+        && !call.shown().equals(shown)) {
+      return UUID.randomUUID().toString();
+    }
+    return of(shown, clocks, others);
   }
 
   /// @param others the records that make it the current one
