@@ -23,6 +23,7 @@ import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.QuotaCommand;
 import org.martlet.cli.where.WhereCommand;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
@@ -138,7 +139,7 @@ class ClusterApiIT {
     List<String> names = new ArrayList<>();
     String after = "";
     do {
-      JsonNode page = get("jobs?limit=3&after=" + after);
+      JsonNode page = get("jobs?limit=3&after=" + PercentCoding.encode(after));
       assertThat(page.path("jobs")).hasSizeBetween(1, 3);
       names.addAll(page.findValuesAsString("name"));
       after = page.path("next").asString("");
