@@ -2,6 +2,7 @@ package org.martlet.launcher.sites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.mirror.MirrorCommand;
 import org.martlet.cli.remote.RemoteCommand;
+import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.ProxyClient;
 import org.martlet.cli.user.S3Signature;
 import org.martlet.proxyserver.auth.keys.KeyPair;
@@ -175,5 +178,34 @@ class ReplicationRightsIT {
     assertThat(status.applyAsInt("POST", "/kept?replica")).isEqualTo(400);
     far.api.revoke(given.id());
     assertThat(status.applyAsInt("GET", version)).isEqualTo(403);
+  }
+
+  @Test
+  void onlyAKeyThatMayReadMakesAReplicaPublic(@TempDir Path work) throws Exception {
+    near.versioned("shown");
+    far.versioned("shown");
+    KeyPair blind = far.user("main:blind", ".replicator");
+    Path policy =
+        Files.writeString(
+            work.resolve("policy.json"),
+            """
+            {"Version": "2012-10-17", "Statement": {"Effect": "Allow",
+              "Action": ["s3:ReplicateObject", "s3:GetBucketLocation"], "Resource": "arn:aws:s3:::shown*"}}""");
+    far.run(0, new PoliciesCommand(), "set replicate " + policy + " --account main");
+    far.run(0, new PoliciesCommand(), "attach replicate --user main:blind");
+    near.addRemote("blind", far.url(), blind);
+    near.replicate("shown", "blind", Site.ALL);
+    near.put("/shown/later", "secret");
+    near.run(0, new MirrorCommand(), "status shown --wait");
+    near.s3("PUT", "/shown/later?acl", "", "x-amz-acl", "public-read");
+    near.put("/shown/new", "secret", "x-amz-acl", "public-read");
+    near.run(0, new MirrorCommand(), "status shown --wait");
+    assertThat(far.s3("GET", "/shown/later?acl", "").body()).doesNotContain("AllUsers");
+    assertThat(far.s3("GET", "/shown/new?acl", "").body()).doesNotContain("AllUsers");
+
+    allow(far, "shown", "main:blind", "s3:GetObject s3:GetObjectVersion");
+    near.put("/shown/open", "text", "x-amz-acl", "public-read");
+    near.run(0, new MirrorCommand(), "status shown --wait");
+    assertThat(far.s3("GET", "/shown/open?acl", "").body()).contains("AllUsers");
   }
 }

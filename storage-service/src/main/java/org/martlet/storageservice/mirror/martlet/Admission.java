@@ -42,11 +42,13 @@ import org.martlet.storageservice.object.Symlink;
 /// - Errors: a [Failure], `INVALID`; `RIVAL` for a clock that is ahead.
 ///
 /// @param mayReferTo whether the sender could have written into another container of the account
+/// @param mayRead whether the sender can read the versions of a name
 record Admission(
     Message message,
     ObjectPath bucket,
     ContainerInfo settings,
     Predicate<String> mayReferTo,
+    Predicate<ObjectPath> mayRead,
     Instant now) {
   /// How far the clock of a source may be ahead.
   static final Duration SKEW = Duration.ofMinutes(5);
@@ -102,7 +104,7 @@ record Admission(
           Failure.Kind.INVALID,
           "The version can be locked. Enable Object Lock at the destination.");
     }
-    return offer.with(state.with(content(offer.content(), state.version())));
+    return offer.with(state.with(content(offer)));
   }
 
   private void check(VersionState state) {
@@ -139,7 +141,9 @@ record Admission(
     }
   }
 
-  private VersionContent content(VersionContent sent, VersionId version) {
+  private VersionContent content(Offer offer) {
+    VersionContent sent = offer.content();
+    VersionId version = offer.state().version();
     VersionContent.Payload payload = sent.payload();
     must(
         payload.size() >= 0
@@ -165,7 +169,7 @@ record Admission(
     must(areTags(sent.register(Register.TAGS).value()), "tags");
     Map<Register, Stamped> registers = new EnumMap<>(sent.registers());
     Stamped acl = sent.register(Register.ACL);
-    registers.put(Register.ACL, new Stamped(acl.clock(), acl(acl.value())));
+    registers.put(Register.ACL, new Stamped(acl.clock(), acl(acl.value(), offer.name())));
     return new VersionContent(
         payload,
         sent.link().map(this::link),
@@ -183,14 +187,17 @@ record Admission(
     }
   }
 
-  /// The names of users mean nothing here, or other people.
-  private String acl(String sent) {
+  /// The names of users mean nothing here, or other people. A public grant would let a sender
+  /// read what it may not.
+  private String acl(String sent, String name) {
     if (sent.isEmpty() || settings.refusesAcls()) {
       return "";
     }
     String kept =
         Stream.of(sent.split(",")).filter(GRANTS::contains).collect(Collectors.joining(","));
-    return kept.isEmpty() || settings.rules().blocked().blockAcls() ? PublicAcl.NOBODY : kept;
+    return kept.isEmpty() || settings.rules().blocked().blockAcls() || !mayRead.test(path(name))
+        ? PublicAcl.NOBODY
+        : kept;
   }
 
   private Map<String, String> metadata(Map<String, String> sent) {

@@ -3,6 +3,7 @@ package org.martlet.storageservice.mirror.martlet;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
@@ -49,6 +50,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
               bucket,
               settings,
               other -> mayReferTo(caller, message, ObjectPath.container(bucket.account(), other)),
+              path -> mayRead(caller, path, settings),
               store.clock().instant());
       try {
         return Json.bytes(new Call(this, caller, admission, lent).answer());
@@ -80,6 +82,11 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
 
   private boolean mayReplicate(Caller caller, ObjectPath path) {
     return caller.may(Effect.of(Action.REPLICATE_OBJECT, path), store.containers().info(path));
+  }
+
+  private static boolean mayRead(Caller caller, ObjectPath path, ContainerInfo bucket) {
+    return Stream.of(Action.GET_OBJECT, Action.GET_OBJECT_VERSION)
+        .allMatch(action -> caller.may(Effect.of(action, path), bucket));
   }
 
   static Receipt receipt(Failure failure) {

@@ -92,6 +92,7 @@ final class MemorySite {
             UploadNames.bucketOf(PATH),
             SETTINGS,
             other -> false,
+            any -> true,
             name.clock.instant());
     try {
       if (ask instanceof Message.Compare compare) {
