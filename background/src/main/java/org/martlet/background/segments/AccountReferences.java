@@ -18,6 +18,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.storageservice.remote.Remotes;
+import org.martlet.storageservice.sync.Realms;
 
 /// The references from an account's objects to objects in some of its containers. It reads the
 /// account once for all these containers.
@@ -183,7 +185,7 @@ final class AccountReferences {
   /// have an open upload.
   private void mustTakeNoCopies(ObjectPath container, JoinedListing<?> listing)
       throws ReplicaFault {
-    if (listing.receives()) {
+    if (listing.receives() || (listing.hasSyncKey() && mayHaveRealm())) {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNAVAILABLE,
           container
@@ -197,6 +199,12 @@ final class AccountReferences {
           container
               + " is being imported, so the account's segments stay until martlet import finish");
     }
+  }
+
+  /// Without a realm, a key of container sync lets nothing in. The first one makes this container.
+  private boolean mayHaveRealm() throws ReplicaFault {
+    return SegmentContainer.of(backends, ObjectPath.container(Remotes.ACCOUNT, Realms.CONTAINER))
+        .isPresent();
   }
 
   /// All policies, with the container's own last. Objects in a wrong policy are moved there, and

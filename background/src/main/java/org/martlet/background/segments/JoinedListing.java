@@ -37,6 +37,7 @@ final class JoinedListing<R> {
   private final List<Replica> replicas = new ArrayList<>();
   private final Set<String> imports = new HashSet<>();
   private boolean receives;
+  private boolean hasSyncKey;
 
   /// How to read rows.
   ///
@@ -95,9 +96,14 @@ final class JoinedListing<R> {
     return imports;
   }
 
-  /// Whether a replica has shown that a mirror or container sync may send to the container.
+  /// Whether a replica has shown that a mirror may send to the container.
   boolean receives() {
     return receives;
+  }
+
+  /// Whether a replica has shown a key of container sync.
+  boolean hasSyncKey() {
+    return hasSyncKey;
   }
 
   /// The next rows; empty after the last.
@@ -155,9 +161,8 @@ final class JoinedListing<R> {
           backends.ask(device, place, "GET", Listings.query(PAGE, marker) + more, headers);
       isKnown = reply.isSuccess();
       Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
-      receives |=
-          !Inflow.in(reply.headers()).isEmpty()
-              || !reply.headers().getOr(ListingAttributes.SYNC_KEY, "").isEmpty();
+      receives |= !Inflow.in(reply.headers()).isEmpty();
+      hasSyncKey |= !reply.headers().getOr(ListingAttributes.SYNC_KEY, "").isEmpty();
       return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
     }
 
