@@ -104,7 +104,7 @@ final class Feed {
       for (boolean more = !now().isBefore(nextRound); more; ) {
         more = round(room);
         fault = Optional.empty();
-        reportDropped();
+        reportGaps();
       }
     } catch (ReplicaFault | Failure | RejectedExecutionException e) {
       fault = Optional.of("mirror " + queue + ": " + e.getMessage());
@@ -220,13 +220,17 @@ final class Feed {
         .take(entries.stream().map(one -> new Verdict(one, Turn.LEAVE, Map.of())).toList());
   }
 
-  private void reportDropped() throws ReplicaFault, InterruptedException {
+  /// A destination that refuses everything counts as a gap, too: the walk gets stuck, and shows
+  /// why.
+  private void reportGaps() throws ReplicaFault, InterruptedException {
     Map<LocalDevice<DeviceQueues>, MirrorQueues.Backlog> seen = backlogs;
-    if (now().isBefore(nextGap) || seen.values().stream().allMatch(one -> one.gap().isEmpty())) {
+    boolean hasDropped = seen.values().stream().anyMatch(one -> one.gap().isPresent());
+    if (now().isBefore(nextGap) || !(hasDropped || health.hasNewRefusal())) {
       return;
     }
     nextGap = now().plus(BETWEEN_GAPS);
     parts.outlet().reportGap(queue);
+    health.reportedRefusal();
     for (Map.Entry<LocalDevice<DeviceQueues>, MirrorQueues.Backlog> one : seen.entrySet()) {
       one.getKey().source().take(one.getValue().gap().stream().toList());
     }

@@ -34,9 +34,33 @@ final class MirrorHealth {
   private final SequencedSet<Integer> failedBefore = new LinkedHashSet<>();
 
   private int inARow;
+  private Refusal refusal = Refusal.NONE;
   private Pause pause = Pause.NONE;
   private String mirror = "";
   private String problem = "";
+
+  /// Whether the destination has refused the whole mirror since a change last arrived.
+  private enum Refusal {
+    NONE,
+    NEW,
+    REPORTED
+  }
+
+  synchronized void refused() {
+    if (refusal == Refusal.NONE) {
+      refusal = Refusal.NEW;
+    }
+  }
+
+  synchronized boolean hasNewRefusal() {
+    return refusal == Refusal.NEW;
+  }
+
+  synchronized void reportedRefusal() {
+    if (hasNewRefusal()) {
+      refusal = Refusal.REPORTED;
+    }
+  }
 
   synchronized void failed(Subject subject, String why, Instant now) {
     mirror = subject.bucket() + " to " + subject.mirror().target();
@@ -66,6 +90,7 @@ final class MirrorHealth {
       pause = Pause.NONE;
     }
     inARow = 0;
+    refusal = Refusal.NONE;
   }
 
   synchronized boolean isDown() {

@@ -139,6 +139,11 @@ final class Transfers {
           .setCause(e)
           .log("{} was not sent", subject.path());
       remote.countFailure();
+      if (e instanceof SourceFault fault
+          && (fault.kind() == SourceFault.Kind.REFUSED
+              || fault.kind() == SourceFault.Kind.NO_SUCH_BUCKET)) {
+        health.refused();
+      }
       health.failed(
           subject, Objects.toString(e.getMessage(), e.toString()), parts.clock().instant());
       return false;

@@ -52,6 +52,7 @@ class MirrorSenderSimTest implements Outlet {
   private final List<QueueId> gaps = new ArrayList<>();
   private Predicate<Subject> fails = subject -> false;
   private MirrorTarget.Kind kind = MirrorTarget.Kind.MARTLET;
+  private SourceFault.Kind fault = SourceFault.Kind.UNAVAILABLE;
   private boolean hasEnded;
   private boolean takesGaps = true;
   private int versions;
@@ -99,7 +100,7 @@ class MirrorSenderSimTest implements Outlet {
       new CountDownLatch(1).await();
     }
     if (fails.test(subject)) {
-      throw new SourceFault(SourceFault.Kind.UNAVAILABLE, "it is down");
+      throw new SourceFault(fault, "it is down");
     }
     String id = subject.name() + "@" + subject.version().orElseThrow().moment().ticks();
     if (ALL.stream().filter(i -> devices.get(i).stored.contains(id)).count() < 2) {
@@ -194,6 +195,20 @@ class MirrorSenderSimTest implements Outlet {
     assertThat(arrived).hasSize(3000);
     assertThat(Set.copyOf(arrived)).isEqualTo(Set.copyOf(all));
     assertThat(waiting()).isZero();
+  }
+
+  @Test
+  void aRefusalOfTheWholeMirrorCausesOneWalkAndAnOutageNone() {
+    fails = subject -> true;
+    String id = change(ONE, "o", ALL);
+    run(60);
+    assertThat(gaps).isEmpty();
+    fault = SourceFault.Kind.NO_SUCH_BUCKET;
+    run(120);
+    assertThat(gaps).containsExactly(ONE);
+    fails = subject -> false;
+    run(15);
+    assertThat(arrived).containsExactly(id);
   }
 
   @Test
