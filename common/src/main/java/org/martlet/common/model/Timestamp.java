@@ -53,12 +53,15 @@ public record Timestamp(long ticks, long offset) implements Comparable<Timestamp
   }
 
   private static long parseOffset(String text, String hex) {
-    if (hex.isEmpty()
-        || hex.length() > 16
-        || !hex.chars().allMatch(c -> Character.digit(c, 16) >= 0)) {
+    if (hex.isEmpty() || hex.length() > 16) {
       throw invalid(text);
     }
-    long offset = Long.parseUnsignedLong(hex, 16);
+    long offset;
+    try {
+      offset = HexFormat.fromHexDigitsToLong(hex);
+    } catch (IllegalArgumentException e) {
+      throw invalid(text);
+    }
     if (offset < 0) {
       throw invalid(text);
     }
