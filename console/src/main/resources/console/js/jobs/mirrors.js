@@ -11,7 +11,7 @@ import { count, lasting, shown, sizeText } from '../words.js';
 /**
  * @typedef {{changes: number, bytes: number, oldest_seconds: number, silent_devices: number}} Backlog
  * @typedef {{bucket: string, id: string, destination: string, state: string, backlog: Backlog, complete_until?: string,
- *   walk?: {seen: number, waiting: string}, refused: {name: string, reason: string}[]}} Mirror
+ *   walk?: {seen: number, waiting: string}, refused: {name: string, reason: string}[], differences: number}} Mirror
  * @typedef {{bucket: string, id: string, held_since: string}} Inflow
  * @typedef {{sending: Mirror[], receiving: Inflow[], more: boolean, unknown: string}} Overview
  */
@@ -50,10 +50,11 @@ function Actions({ mirror: { bucket, id, destination, state } }) {
 
 /** @param {Mirror} mirror */
 function row(mirror) {
-  const { walk, refused, state } = mirror;
+  const { walk, refused, state, differences } = mirror;
   return [
     html`<b>${shown(mirror.bucket)}</b> to ${shown(mirror.destination)}
       ${walk && html`<div class="soft">A walk has seen ${count(walk.seen, 'version')}. ${shown(walk.waiting)}</div>`}
+      ${differences > 0 && html`<div class="soft">Missing or different at the last comparison: ${count(differences, 'version')}</div>`}
       ${refused.map(({ name, reason }) => html`<div class="soft">Not sent: ${shown(`${name}: ${reason}`)}</div>`)}`,
     html`<span class=${TROUBLE.includes(state) ? 'wrong' : ''}>${state.replace('_', ' ')}</span>`,
     backlogText(mirror.backlog),

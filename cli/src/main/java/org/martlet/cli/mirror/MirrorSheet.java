@@ -42,7 +42,7 @@ public final class MirrorSheet {
   }
 
   static void addDetails(Sheet sheet, MirrorStatus mirror) {
-    if (mirror.walk().isEmpty() && mirror.refused().isEmpty()) {
+    if (mirror.walk().isEmpty() && mirror.refused().isEmpty() && mirror.differences() == 0) {
       return;
     }
     sheet.section(Sheet.shown(mirror.bucket() + " to " + mirror.destination()));
@@ -61,6 +61,10 @@ public final class MirrorSheet {
     mirror.refused().forEach(one -> sheet.line("Not sent: " + one.inWords()));
     if (mirror.moreRefused()) {
       sheet.line("and more");
+    }
+    if (mirror.differences() > 0) {
+      sheet.line(
+          "Missing or different at the last comparison: " + Words.count(mirror.differences()));
     }
   }
 

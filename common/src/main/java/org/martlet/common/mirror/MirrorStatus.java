@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param completeUntil a walk has sent all earlier changes
 /// @param walk the one that has not ended
 /// @param refused the first few, or in the status of one bucket the first 100
+/// @param differences what the last comparison has found missing or different
 public record MirrorStatus(
     String bucket,
     String id,
@@ -25,7 +26,8 @@ public record MirrorStatus(
     Optional<Instant> completeUntil,
     Optional<OpenWalk> walk,
     List<MirrorFinding> refused,
-    boolean moreRefused) {
+    boolean moreRefused,
+    long differences) {
   /// In the order of the attention that they need.
   public enum MirrorState {
     BROKEN,
@@ -34,7 +36,7 @@ public record MirrorStatus(
     PAUSED,
     /// A walk sends what the queues never had, or have lost.
     CATCHING_UP,
-    /// Some versions cannot be sent.
+    /// Some versions cannot be sent, or a comparison has missed them.
     INCOMPLETE,
     SENDING,
     IN_SYNC;

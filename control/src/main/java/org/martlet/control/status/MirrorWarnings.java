@@ -65,6 +65,18 @@ record MirrorWarnings(Duration limit, Instant now, Findings found) {
               "martlet mirror status with the bucket lists them. Remove the cause, and try again",
               "martlet mirror retry" + which));
     }
+    if (mirror.differences() > 0) {
+      found.add(
+          Problem.MIRROR_INCOMPLETE,
+          mirror.refused().isEmpty() ? level : Level.NOTE,
+          ABOUT,
+          name
+              + " had missing or different versions at its last comparison: "
+              + Words.count(mirror.differences()),
+          Remedy.anywhere(
+              "if the destination has lost them, martlet mirror resync sends them again. If it has removed them on purpose, martlet mirror retry ends this warning. To see them",
+              "martlet mirror verify" + which));
+    }
   }
 
   private Optional<String> delay(MirrorStatus mirror) {

@@ -93,10 +93,12 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
     due(listed).forEach(work -> turns.offer(work, rounds::wake));
   }
 
-  /// Asks for a deep walk, and ends the wait of one that is stuck.
+  /// Asks for a deep walk, and ends the wait of one that is stuck. It outdates a finished
+  /// comparison.
   public void retry(ObjectPath bucket, Mirror mirror) throws InterruptedException {
     Listed listed = Listed.of(bucket, mirror);
     store.gaps().report(mirror);
+    store.forgetComparison(listed);
     store.update(
         listed,
         Purpose.SEND,

@@ -206,7 +206,8 @@ public final class MirrorReports implements MirrorOverview.Reader {
                         walk.progress().changed(),
                         walk.waitsFor())),
         refused.stream().limit(refusals).toList(),
-        view.refusals().more() || refused.size() > refusals);
+        view.refusals().more() || refused.size() > refusals,
+        view.differences());
   }
 
   private static String shown(ObjectPath bucket, UnaryOperator<String> accounts) {

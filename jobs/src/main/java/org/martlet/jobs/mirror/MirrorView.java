@@ -17,6 +17,7 @@ record MirrorView(
     Mirror mirror,
     ContainerInfo bucket,
     Optional<MirrorWalk> walk,
+    Optional<MirrorWalk> comparison,
     String gaps,
     Refusals refusals) {
   /// After so long without a complete walk, a tenant's stuck mirror no longer holds everybody's
@@ -36,6 +37,7 @@ record MirrorView(
                 mirror,
                 bucket,
                 store.walk(listed, WalkStore.Purpose.SEND).read(),
+                store.walk(listed, WalkStore.Purpose.VERIFY).read(),
                 store.gaps().marks(mirror),
                 store.refusals().of(mirror)));
   }
@@ -83,6 +85,15 @@ record MirrorView(
             !last.isDone() && !mirror.broken() && last.plan().mirror().round() == mirror.round());
   }
 
+  /// What the last comparison has found. No walk mends what the destination has lost, but a resync
+  /// does.
+  long differences() {
+    return comparison
+        .filter(last -> last.isDone() && last.plan().mirror().round() == mirror.round())
+        .map(last -> last.progress().problems())
+        .orElse(0L);
+  }
+
   MirrorState state(MirrorBacklogs.Backlog queued) {
     if (mirror.broken()) {
       return MirrorState.BROKEN;
@@ -101,7 +112,7 @@ record MirrorView(
     if (queued.changes() > 0) {
       return MirrorState.SENDING;
     }
-    return refusals.more() || !refusals.listed().isEmpty()
+    return refusals.more() || !refusals.listed().isEmpty() || differences() > 0
         ? MirrorState.INCOMPLETE
         : MirrorState.IN_SYNC;
   }

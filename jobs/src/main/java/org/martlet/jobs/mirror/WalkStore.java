@@ -57,6 +57,14 @@ record WalkStore(
         .toList();
   }
 
+  /// One that is under way stays.
+  void forgetComparison(Listed of) throws InterruptedException {
+    StoredDocument<MirrorWalk> comparison = walk(of, Purpose.VERIFY);
+    if (comparison.read().filter(MirrorWalk::isDone).isPresent()) {
+      objects.delete(comparison.name());
+    }
+  }
+
   void forget(Listed ended) throws InterruptedException {
     gaps.forget(ended.id());
     refusals.forget(ended.id());

@@ -63,7 +63,7 @@ final class Walker {
         .due(now)
         .flatMap(next -> turn(listed, mirror, Purpose.SEND, view.get().walk(), next))
         .ifPresent(due::add);
-    Optional<MirrorWalk> comparison = store.walk(listed, Purpose.VERIFY).read();
+    Optional<MirrorWalk> comparison = view.get().comparison();
     comparison
         .filter(MirrorWalk::isRunning)
         .flatMap(next -> turn(listed, mirror, Purpose.VERIFY, comparison, next))

@@ -286,6 +286,27 @@ class MirrorJobsTest {
   }
 
   @Test
+  void whatAComparisonMissesStaysInTheStatusUntilAnOperatorActs() throws Exception {
+    compareWithALoss();
+    after(7);
+    assertThat(status().state()).isEqualTo(MirrorState.INCOMPLETE);
+    sides.store(sides.mirror().withProgress(1, false, Timestamp.ZERO));
+    assertThat(status().differences()).as("after a resync").isZero();
+
+    compareWithALoss();
+    jobs.retry(BUCKET, sides.mirror());
+    assertThat(status().differences()).isZero();
+  }
+
+  private void compareWithALoss() throws Exception {
+    after(0);
+    sides.sent.remove("c");
+    jobs.verify(BUCKET, sides.mirror());
+    Waiting.await("its end", () -> jobs.verification(BUCKET, sides.mirror()).orElseThrow().done());
+    assertThat(status().differences()).isOne();
+  }
+
+  @Test
   void aRemoteThatHangsLeavesRoomForOthers() throws Exception {
     CountDownLatch served = new CountDownLatch(1);
     try (Turns turns = new Turns()) {

@@ -3,7 +3,10 @@ package org.martlet.launcher.sites;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.mirror.MirrorCommand;
+import org.martlet.cli.restore.RestoreBucketCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.runtime.Waiting;
@@ -135,8 +139,36 @@ class MirrorCommandsIT {
     assertThat(mirror(1, "retry cut")).contains("is broken");
     assertThat(mirror(0, "resync cut --dry-run")).contains("a, version", ": missing");
     mirror(1, "verify cut");
+    assertThat(mirror(0, "status cut")).contains("Missing or different at the last");
     mirror(0, "resync cut --yes");
     mirror(0, "status cut --wait");
     assertThat(there.get("/cut/a").body()).isEqualTo("x");
+  }
+
+  @Test
+  void aRestoreAndItsUndoArrive() {
+    create("back");
+    here.replicate("back", "far", Site.ALL);
+    here.put("/back/changed", "good");
+    here.put("/back/deleted", "good");
+    Instant good = Instant.now();
+    here.put("/back/changed", "bad");
+    here.s3("DELETE", "/back/deleted", "");
+    here.put("/back/added", "bad");
+    assertThat(shownThere()).containsExactly("bad", "none", "bad");
+
+    here.run(0, new RestoreBucketCommand(), "back --account main --yes --to " + good);
+    assertThat(shownThere()).containsExactly("good", "good", "none");
+    here.run(0, new RestoreBucketCommand(), "back --account main --yes --undo");
+    assertThat(shownThere()).containsExactly("bad", "none", "bad");
+    mirror(0, "verify back");
+  }
+
+  private List<String> shownThere() {
+    mirror(0, "status back --wait");
+    return Stream.of("changed", "deleted", "added")
+        .map(name -> there.get("/back/" + name))
+        .map(found -> found.statusCode() == 404 ? "none" : found.body())
+        .toList();
   }
 }
