@@ -203,7 +203,7 @@ class MachineStepsIT extends AdminCase {
   /// requests, of which some have failed, must not count.
   private void seeTheRequestsInTheCharts() {
     int sent = 1 + 2 * OBJECTS;
-    awaitResponse("lately", "all.requests.reduce((sum, n) => sum + n, 0) >= " + sent);
+    awaitResponse("history", "all.requests.reduce((sum, n) => sum + n, 0) >= " + sent);
     keyboard.press("Charts");
     browser.awaitText("requests in all");
     browser.picture("charts-of-requests");
