@@ -70,19 +70,23 @@ final class SimWorld {
 
   /// A world in which everything may go wrong.
   SimWorld(long seed) {
-    this(seed, true);
+    this(seed, true, 4);
   }
 
   /// A world of four nodes in which nothing goes wrong by itself, and clocks are right.
   static SimWorld calm() {
-    return new SimWorld(1, false);
+    return calm(4);
   }
 
-  private SimWorld(long seed, boolean chaotic) {
+  static SimWorld calm(int nodes) {
+    return new SimWorld(1, false, nodes);
+  }
+
+  private SimWorld(long seed, boolean chaotic, int least) {
     this.random = new SplittableRandom(seed);
     this.chaotic = chaotic;
     this.loss = random.nextInt(4) / 100.0;
-    int devices = chaotic ? 4 + random.nextInt(3) : 4;
+    int devices = chaotic ? least + random.nextInt(3) : least;
     this.regions = seed % 3 == 0 ? 2 : 1;
     this.ring = firstRing(devices);
     this.previousRing = ring;
@@ -365,12 +369,17 @@ final class SimWorld {
 
   /// A ring in which one device of a partition is another.
   Ring moved(PartitionId partition, DeviceId from, DeviceId to) {
+    return moved(partition, Map.of(from, to));
+  }
+
+  Ring moved(PartitionId partition, Map<DeviceId, DeviceId> moves) {
     int[][] rows = new int[REPLICAS][1 << PART_POWER];
     for (int part = 0; part < 1 << PART_POWER; part++) {
       List<DeviceId> assigned = ring.assigned(new PartitionId(part));
       for (int row = 0; row < REPLICAS; row++) {
-        boolean moves = part == partition.value() && assigned.get(row).equals(from);
-        rows[row][part] = moves ? to.value() : assigned.get(row).value();
+        DeviceId from = assigned.get(row);
+        rows[row][part] =
+            (part == partition.value() ? moves.getOrDefault(from, from) : from).value();
       }
     }
     return ringOf(nodes.size(), rows, ring.version() + 1);
