@@ -14,6 +14,7 @@ import org.martlet.background.ServiceStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.LockableVersion;
 
 class LifecycleExpirerTest {
   private static final String AFTER_A_DAY = "id=r&on=true&form=single&prefix=tmp/&days=1";
@@ -203,6 +204,24 @@ class LifecycleExpirerTest {
     world.now = world.now.plus(Duration.ofDays(2));
     passOnAll();
     assertThat(first).noneMatch(world.versions::isThere);
+  }
+
+  @Test
+  void aLoneMarkerStaysUntilAMirrorsWalkHasPassedIt() {
+    world.rules("id=r&on=true&form=single&markers=true");
+    world.mirror(Timestamp.ZERO);
+    var ofClient = new Timestamp(Timestamp.of(world.now).ticks(), LockableVersion.offset(7, false));
+    FakeVersions.Version marker =
+        world.versions.write(
+            "o", ofClient, true, LifecycleWorld.PRIMARIES, LifecycleWorld.PRIMARIES);
+    world.now = world.now.plus(Duration.ofDays(5));
+    passOnAll();
+    assertThat(world.versions.isThere(marker)).isTrue();
+
+    world.mirror(Timestamp.of(world.now));
+    world.now = world.now.plus(Duration.ofDays(2));
+    passOnAll();
+    assertThat(world.versions.isThere(marker)).isFalse();
   }
 
   /// The listing of one machine lacks what a delete marker hides.

@@ -22,6 +22,10 @@ import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.lifecycle.Days;
+import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
+import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -153,6 +157,24 @@ final class LifecycleWorld implements Transport {
         device -> cluster.on(device, 0, stored).headers.put(Attributes.STORAGE_CLASS, to));
     moved.add(stored.object() + " " + to);
     return Mover.Result.MOVED;
+  }
+
+  /// A mirror of the container that sends delete markers.
+  void mirror(Timestamp completeUntil) {
+    var mirror =
+        new Mirror(
+            "1".repeat(16),
+            0,
+            new MirrorTarget(MirrorTarget.Kind.MARTLET, "far", "", "", "b"),
+            "",
+            List.of(MirrorRule.forAll(MirrorRule.Option.MARKERS)),
+            Timestamp.ZERO,
+            Timestamp.ZERO,
+            0,
+            false,
+            completeUntil);
+    MirrorSettings.order(mirror).forEach(listings.attributes.get("c")::set);
+    MirrorSettings.progress(mirror).forEach(listings.attributes.get("c")::set);
   }
 
   void keepVersions() {
