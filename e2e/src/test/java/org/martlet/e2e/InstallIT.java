@@ -3,11 +3,15 @@ package org.martlet.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,33 @@ class InstallIT {
       MartletProcess.Finished strict = version(command, "-XX:AOTMode=on");
       assertThat(strict.exitCode()).as(strict.output()).isZero();
     }
+  }
+
+  /// With one, the JVM does not start once the jar is gone from where the cache was made.
+  @Test
+  @Tag("gate")
+  void theCacheHasNoClassOfASealedJar() throws IOException {
+    String cached = version(HOME.resolve("martlet"), "-XX:AOTMode=on -Xlog:class+load").output();
+    Set<String> words = Set.copyOf(List.of(cached.split("\\s")));
+    assertThat(words).contains("org.martlet.proxyserver.ProxyServer");
+    for (File file : HOME.resolve("launcher/target/dist/lib").toFile().listFiles()) {
+      try (JarFile jar = new JarFile(file)) {
+        if (isSealed(jar.getManifest())) {
+          assertThat(
+                  jar.stream()
+                      .map(entry -> entry.getName().replace(".class", "").replace('/', '.'))
+                      .filter(words::contains))
+              .isEmpty();
+        }
+      }
+    }
+  }
+
+  private static boolean isSealed(Manifest manifest) {
+    return manifest != null
+        && Stream.concat(
+                Stream.of(manifest.getMainAttributes()), manifest.getEntries().values().stream())
+            .anyMatch(section -> Boolean.parseBoolean(section.getValue("Sealed")));
   }
 
   @ParameterizedTest

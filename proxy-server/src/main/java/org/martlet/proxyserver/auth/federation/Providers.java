@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.auth.federation;
 
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.martlet.identity.MappingRules;
 import org.martlet.identity.MissingFacts;
 import org.martlet.identity.Subject;
 import org.martlet.identity.Verification;
+import org.martlet.identity.ldap.LdapConfig;
 import org.martlet.identity.ldap.LdapDirectory;
 import org.martlet.identity.oidc.OidcConfig;
 import org.martlet.identity.oidc.OidcProvider;
@@ -37,10 +39,16 @@ public record Providers(
                 .filter(old -> old.config().equals(wanted))
                 .findFirst()
                 .orElseGet(() -> new OidcProvider(wanted, clock));
+    // A lambda would load the class in any case, and bring the sealed LDAP library into
+    // martlet.aot. The JVM cannot start with such a file once the installation has moved.
+    List<LdapDirectory> directories = new ArrayList<>();
+    for (LdapConfig table : config.ldap()) {
+      directories.add(new LdapDirectory(table, clock));
+    }
     return new Providers(
         config,
         config.oidc().stream().map(issuer).toList(),
-        config.ldap().stream().map(table -> new LdapDirectory(table, clock)).toList(),
+        List.copyOf(directories),
         config.rules());
   }
 
