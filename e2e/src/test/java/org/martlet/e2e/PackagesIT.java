@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -28,7 +31,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 class PackagesIT {
   private static final Path HOME = MartletProcess.home();
 
-  /// The limit is 100 MB. The JVM's cache, which `--quick` leaves out, takes less than 20.
+  /// The limit is 100 MB. The JVM's cache, which `--quick` leaves out, takes about 22, and
+  /// the better compression of a real package saves about 6.
   private static final long LARGEST = 80_000_000;
 
   private Path tarball;
@@ -47,6 +51,32 @@ class PackagesIT {
   @Test
   void theFilesThatBothContainAreSmall() throws IOException {
     assertThat(Files.size(tarball)).isLessThan(LARGEST);
+  }
+
+  /// `mc admin` needs it, and the packages have only a part of its library.
+  @Test
+  void blake2bIsThere() throws Exception {
+    run(
+        "tar",
+        "-xzf",
+        tarball,
+        "-C",
+        machine,
+        "--strip-components=2",
+        "--wildcards",
+        "*/lib/bcprov-*");
+    try (Stream<Path> jars = Files.list(machine);
+        var alone =
+            new URLClassLoader(
+                new URL[] {jars.findAny().orElseThrow().toUri().toURL()},
+                ClassLoader.getPlatformClassLoader())) {
+      Class<?> digest = alone.loadClass("org.bouncycastle.crypto.digests.Blake2bDigest");
+      byte[] ofNothing = new byte[64];
+      digest
+          .getMethod("doFinal", byte[].class, int.class)
+          .invoke(digest.getConstructor(int.class).newInstance(512), ofNothing, 0);
+      assertThat(HexFormat.of().formatHex(ofNothing)).startsWith("786a02f742015903");
+    }
   }
 
   @Test
