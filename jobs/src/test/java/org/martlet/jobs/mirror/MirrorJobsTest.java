@@ -301,8 +301,12 @@ class MirrorJobsTest {
   private void compareWithALoss() throws Exception {
     after(0);
     sides.sent.remove("c");
-    jobs.verify(BUCKET, sides.mirror());
-    Waiting.await("its end", () -> jobs.verification(BUCKET, sides.mirror()).orElseThrow().done());
+    try (var proxy = new MirrorJobs(sides, store, Duration.ofMillis(5))) {
+      proxy.resume(() -> 1);
+      proxy.verify(BUCKET, sides.mirror());
+      Waiting.await(
+          "its end", () -> jobs.verification(BUCKET, sides.mirror()).orElseThrow().done());
+    }
     assertThat(status().differences()).isOne();
   }
 
