@@ -26,6 +26,9 @@ public final class Rounds<S> implements AutoCloseable {
   private static final int REST_BEATS = 5;
   private static final int RECORDS_PER_BEAT = 50;
 
+  /// The rest after a round that has found no record. Most clusters have none of most kinds.
+  private static final int IDLE_BEATS = 10;
+
   /// Lists the records of the jobs, page by page. A page is empty only after the last one.
   public interface Records<S> {
     List<S> after(String name) throws InterruptedException;
@@ -69,10 +72,13 @@ public final class Rounds<S> implements AutoCloseable {
 
   private void serve() {
     try {
+      int rest = REST_BEATS;
       while (!isClosed) {
-        calls.poll(beat.toNanos() * REST_BEATS, TimeUnit.NANOSECONDS);
+        calls.poll(beat.toNanos() * rest, TimeUnit.NANOSECONDS);
         try {
-          goRound();
+          List<S> first = records.after("");
+          rest = first.isEmpty() ? IDLE_BEATS : REST_BEATS;
+          goRound(first);
         } catch (RuntimeException e) {
           log("cannot list the jobs", e);
         }
@@ -82,8 +88,8 @@ public final class Rounds<S> implements AutoCloseable {
     }
   }
 
-  private void goRound() throws InterruptedException {
-    for (List<S> page = records.after("");
+  private void goRound(List<S> first) throws InterruptedException {
+    for (List<S> page = first;
         !page.isEmpty() && !isClosed;
         page = records.after(names.apply(page.getLast()))) {
       for (S record : page) {
