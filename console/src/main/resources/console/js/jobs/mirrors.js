@@ -54,7 +54,8 @@ function row(mirror) {
   return [
     html`<b>${shown(mirror.bucket)}</b> to ${shown(mirror.destination)}
       ${walk && html`<div class="soft">A walk has seen ${count(walk.seen, 'version')}. ${shown(walk.waiting)}</div>`}
-      ${differences > 0 && html`<div class="soft">Missing or different at the last comparison: ${count(differences, 'version')}</div>`}
+      ${differences > 0
+        && html`<div class="soft">Missing or different at the last comparison: ${count(differences, 'version')}</div>`}
       ${refused.map(({ name, reason }) => html`<div class="soft">Not sent: ${shown(`${name}: ${reason}`)}</div>`)}`,
     html`<span class=${TROUBLE.includes(state) ? 'wrong' : ''}>${state.replace('_', ' ')}</span>`,
     backlogText(mirror.backlog),
