@@ -9,6 +9,7 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.mirror.InflowStatus;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.jobs.mirror.Verification;
 import org.martlet.proxyserver.jobs.MirrorRequests;
 import org.martlet.proxyserver.jobs.MirrorRequests.MirroredBucket;
 import org.martlet.proxyserver.jobs.MirrorRequests.OneMirror;
@@ -99,7 +100,9 @@ public final class MirrorCommand extends CommandGroup {
     void run(UserApi api, PrintWriter out) throws Refused {
       OneMirror mirror = choice.find(api);
       if (dryRun) {
-        MirrorVerifyCommand.show(MirrorVerifyCommand.await(api, mirror), out);
+        Verification result = MirrorVerifyCommand.await(api, mirror);
+        MirrorVerifyCommand.show(result, out);
+        MirrorVerifyCommand.requireDone(result);
         return;
       }
       confirm(

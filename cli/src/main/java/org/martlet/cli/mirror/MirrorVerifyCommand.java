@@ -39,27 +39,34 @@ final class MirrorVerifyCommand extends MirrorSubcommand {
     } else {
       show(result, out);
     }
+    requireDone(result);
     if (result.problems() > 0) {
       throw new Refused(
-          409,
-          "the sides differ. Unless these changes are on their way, 'martlet mirror resync' sends them");
+          409, "the sides differ. 'martlet mirror resync' sends what the destination lacks");
     }
   }
 
+  /// Returns when the comparison is done, or cannot go on.
   static Verification await(UserApi api, OneMirror mirror) throws Refused {
     Verification state = api.call(MirrorRequests.VERIFY, mirror);
-    while (!state.done()) {
-      if (!state.waiting().isEmpty()) {
-        throw new Refused(503, Sheet.shown("the comparison waits. " + state.waiting()));
-      }
+    while (!state.done() && state.waiting().isEmpty()) {
       pause();
       state = api.call(MirrorRequests.VERIFICATION, mirror);
     }
     return state;
   }
 
+  static void requireDone(Verification result) throws Refused {
+    if (!result.done()) {
+      throw new Refused(503, Sheet.shown("the comparison waits. " + result.waiting()));
+    }
+  }
+
   static void show(Verification result, PrintWriter out) {
     result.findings().forEach(finding -> out.println(Sheet.shown(finding.inWords())));
+    if (!result.done()) {
+      return;
+    }
     out.println(
         "%s compared, %s missing or different, %s changed or removed at the destination"
             .formatted(

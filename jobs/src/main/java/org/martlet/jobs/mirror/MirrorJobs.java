@@ -121,7 +121,10 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
                     old.filter(last -> !last.isDone() && last.waiting().isEmpty()).isPresent()
                         ? Optional.empty()
                         : Optional.of(
-                            old.map(last -> (last.isMidway() ? last : next).with(last.pace()))
+                            old.map(
+                                    last ->
+                                        (last.isDone() || !last.plan().isFor(mirror) ? next : last)
+                                            .with(last.pace()))
                                 .orElse(next)))
             .orElseThrow();
     visit(listed);

@@ -94,6 +94,13 @@ record MirrorView(
         .orElse(0L);
   }
 
+  /// Whether a change from before that moment may still arrive by itself.
+  boolean isBehind(Instant moment, MirrorBacklogs.Backlog queued) {
+    return state(queued) == MirrorState.CATCHING_UP
+        || (!mirror.broken()
+            && queued.oldest().filter(since -> !since.isAfter(moment)).isPresent());
+  }
+
   MirrorState state(MirrorBacklogs.Backlog queued) {
     if (mirror.broken()) {
       return MirrorState.BROKEN;

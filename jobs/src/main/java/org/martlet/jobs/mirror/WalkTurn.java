@@ -1,10 +1,12 @@
 package org.martlet.jobs.mirror;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.martlet.clusterclient.backend.MirrorBacklogs;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.mirror.MirrorRule;
@@ -15,6 +17,7 @@ import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.mirror.WalkProgress.Phase;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.mirror.Mirrors.Listed;
 
 /// One turn at a walk. A row that fails holds up no other, but the walk does not end without it.
 ///
@@ -138,11 +141,35 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     if (sends() && all.size() > MirrorFinding.MAX_LISTED) {
       throw failed(all);
     }
-    progress = progress.past(page, batch.changed()).with(all);
+    // What falls off the list cannot be compared again, so a lasting difference must be the cause.
+    boolean beginsToOverflow = all.size() > MirrorFinding.MAX_LISTED && progress.unlisted() == 0;
+    progress = progress.past(page, batch.changed()).with(beginsToOverflow ? lasting(all) : all);
     waiting = Optional.empty();
   }
 
-  /// In a comparison, this drops the changes that were only on their way.
+  /// The differences that remain when all has arrived that is on its way now.
+  private List<MirrorFinding> lasting(List<MirrorFinding> differences) throws InterruptedException {
+    Instant found = store.clock().instant();
+    boolean isBehind = true;
+    for (int beats = 0; isBehind && beats < Rounds.TURN_BEATS; beats++) {
+      Thread.sleep(beat);
+      isBehind = isBehind(found);
+    }
+    List<MirrorFinding> left = Batch.again(tools, differences).findings();
+    if (isBehind && !left.isEmpty()) {
+      throw new Obstacle(
+          "The sides differ, but changes are still on their way. It goes on when 'martlet mirror status' no longer shows them.");
+    }
+    return left;
+  }
+
+  private boolean isBehind(Instant moment) throws InterruptedException {
+    MirrorBacklogs.Backlog queued = tools.sides().backlogs().of(tools.mirror());
+    return MirrorView.read(Listed.of(tools.bucket(), tools.mirror()), tools.sides(), store)
+        .filter(view -> view.isBehind(moment, queued))
+        .isPresent();
+  }
+
   private void tryAgain() throws InterruptedException {
     progress = progress.with(noted(Batch.again(tools, progress.findings())).findings());
   }
@@ -155,12 +182,10 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
   }
 
   private void end() throws SourceFault, InterruptedException {
-    if (!progress.findings().isEmpty()) {
-      Thread.sleep(beat);
-      tryAgain();
-    }
     if (sends()) {
       complete();
+    } else if (!progress.findings().isEmpty()) {
+      progress = progress.with(lasting(progress.findings()));
     }
     waiting = Optional.empty();
     progress = progress.in(Phase.DONE);
@@ -168,6 +193,10 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
 
   /// A mirror that was broken meanwhile has sent nothing, without a failure.
   private void complete() throws SourceFault, InterruptedException {
+    if (!progress.findings().isEmpty()) {
+      Thread.sleep(beat);
+      tryAgain();
+    }
     if (!progress.findings().isEmpty()) {
       throw failed(progress.findings());
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -16,6 +17,7 @@ import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.mirror.MirrorSettings;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
 import org.martlet.remote.SourceFault;
@@ -40,6 +42,7 @@ final class MemorySides implements Sides {
   volatile Predicate<String> isDownAt = name -> false;
   volatile Timestamp heldThere = Timestamp.ZERO;
   volatile boolean isReleased;
+  volatile Optional<Instant> oldestQueued = Optional.empty();
 
   Mirror mirror() {
     return settings(BUCKET).mirrors().all().getFirst();
@@ -138,7 +141,16 @@ final class MemorySides implements Sides {
 
   @Override
   public MirrorBacklogs.Survey backlogs() {
-    return new MirrorBacklogs.Survey(Map.of(), Map.of(), List.of());
+    return new MirrorBacklogs.Survey(
+        oldestQueued
+            .map(
+                since ->
+                    Map.of(
+                        QueueId.parse(mirror().id()),
+                        new MirrorBacklogs.Backlog(1, 1, Optional.of(since), false)))
+            .orElse(Map.of()),
+        Map.of(),
+        List.of());
   }
 
   @Override

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.json.Golden;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
@@ -298,15 +300,57 @@ class MirrorJobsTest {
     assertThat(status().differences()).isZero();
   }
 
-  private void compareWithALoss() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 130})
+  void aComparisonTellsABacklogFromALoss(int backlog) throws Exception {
     after(0);
     sides.sent.remove("c");
+    List<String> queued = IntStream.range(0, backlog).mapToObj(i -> "n" + i).toList();
+    queued.forEach(name -> sides.row(name, OBJECT, now));
+    sides.oldestQueued = Optional.of(now);
+    assertThat(verify().waiting()).contains("on their way");
+
+    sides.sent.addAll(queued);
+    // Clients go on writing.
+    sides.oldestQueued = Optional.of(now.plusSeconds(1));
+    assertThat(verify().findings()).extracting(MirrorFinding::name).containsExactly("c");
+    assertThat(status().differences()).isOne();
+  }
+
+  @Test
+  void aComparisonWaitsForAWalkThatCatchesUp() throws Exception {
+    sides.isDownAt = name -> true;
+    after(0);
+    store.update(
+        sides.listed.getFirst(),
+        WalkStore.Purpose.SEND,
+        old -> old.map(walk -> walk.at(walk.progress(), Optional.empty(), "another")));
+    assertThat(verify().waiting()).contains("on their way");
+
+    sides.sent.addAll(sides.rows.keySet());
+    assertThat(verify().done()).isTrue();
+    assertThat(status().differences()).isZero();
+  }
+
+  /// Returns when the comparison is done, or waits.
+  private Verification verify() throws Exception {
     try (var proxy = new MirrorJobs(sides, store, Duration.ofMillis(5))) {
       proxy.resume(() -> 1);
       proxy.verify(BUCKET, sides.mirror());
       Waiting.await(
-          "its end", () -> jobs.verification(BUCKET, sides.mirror()).orElseThrow().done());
+          "its end",
+          () ->
+              jobs.verification(BUCKET, sides.mirror())
+                  .filter(state -> state.done() || !state.waiting().isEmpty())
+                  .isPresent());
+      return jobs.verification(BUCKET, sides.mirror()).orElseThrow();
     }
+  }
+
+  private void compareWithALoss() throws Exception {
+    after(0);
+    sides.sent.remove("c");
+    verify();
     assertThat(status().differences()).isOne();
   }
 
