@@ -23,8 +23,7 @@ import org.martlet.common.runtime.Waiting;
 @Tag("sites")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MirrorCommandsIT {
-  private static final String EXISTING =
-      Site.ALL + "<ExistingObjectReplication><Status>Enabled</Status></ExistingObjectReplication>";
+
   private static final String REMOVALS =
       Site.ALL + "<DeleteReplication><Status>Enabled</Status></DeleteReplication>";
 
@@ -69,7 +68,7 @@ class MirrorCommandsIT {
     assertThat(there.get("/old?versions").body()).doesNotContain("<Key>");
     mirror(0, "verify old");
 
-    here.replicate("old", "far", EXISTING);
+    here.replicate("old", "far", Site.EXISTING);
     assertThat(mirror(0, "status main/old --wait")).contains("far:old", "in sync");
     assertThat(there.get("/old/a").body()).isEqualTo("two");
     assertThat(there.get("/old/a?versionId=" + first).body()).isEqualTo("one");
@@ -101,6 +100,9 @@ class MirrorCommandsIT {
           "/gap/tagged?tagging",
           "<Tagging><TagSet><Tag><Key>k</Key><Value>late</Value></Tag></TagSet></Tagging>");
       assertThat(mirror(1, "status gap --wait")).contains("stuck", "At the destination");
+      assertThat(mirror(1, "verify gap"))
+          .contains("the comparison waits")
+          .doesNotContain("0 missing");
       assertThat(here.run(1, new StatusCommand(), ""))
           .contains("main/gap to far:gap is stuck", "5 (20 B)");
     } finally {

@@ -31,6 +31,10 @@ public final class Site implements AutoCloseable {
   public static final String ALL =
       "<Filter/><DeleteMarkerReplication><Status>Enabled</Status></DeleteMarkerReplication>";
 
+  /// The same, and the versions from before the rule.
+  static final String EXISTING =
+      ALL + "<ExistingObjectReplication><Status>Enabled</Status></ExistingObjectReplication>";
+
   public final TestMachine machine;
   public final UserApi api;
   public final KeyPair key;
