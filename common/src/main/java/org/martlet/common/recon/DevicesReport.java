@@ -19,6 +19,11 @@ public record DevicesReport(List<Device> devices) {
     return devices.stream().filter(one -> one.device().equals(name)).findFirst();
   }
 
+  /// Whether a device was too slow for this report. It may hang, or only be busy.
+  public boolean lacksAnswers() {
+    return devices.stream().anyMatch(one -> one.state().equals("no_answer"));
+  }
+
   /// @param reason why it does not work normally, if that is known
   /// @param filling whether a device of listings has no vote yet; absent means no: older releases
   ///     let all vote

@@ -1,6 +1,8 @@
 package org.martlet.control.change;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +24,11 @@ import org.martlet.control.layout.Presence;
 /// @param offline in words, each disk that a change needs and that its server does not serve
 public record DiskSurvey(Map<String, Long> data, List<String> offline) {
 
+  /// A server waits three seconds for a disk, and a busy one can take longer.
+  private static final int ATTEMPTS = 4;
+
   public static DiskSurvey of(Cluster cluster, NodeClient client, Layout layout) {
-    Map<Endpoint, Optional<DevicesReport>> reports = reports(client, layout.living());
+    Map<Endpoint, DevicesReport> reports = reports(client, layout.living());
     Map<String, Long> data = new TreeMap<>();
     for (StoragePolicy policy : cluster.policies().all()) {
       policy.ringNames().stream()
@@ -41,11 +46,13 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
             layout.rings().stream()
                 .filter(LayoutRing::hasObjects)
                 .anyMatch(ring -> disk.weights().getOrDefault(ring.name(), 1.0) > 0);
-        boolean answers = reports.getOrDefault(member.endpoint(), Optional.empty()).isPresent();
+        boolean answers = reports.containsKey(member.endpoint());
         if (needed && hasObjects && answers && online(reports, member, disk).isEmpty()) {
+          String state =
+              reported(reports, member, disk).map(DevicesReport.Device::state).orElse("missing");
           offline.add(
-              "the disk %2$s of %1$s is not online: see martlet status. If it is sound, mount it in any machine, and run martlet disk add DIR there. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
-                  .formatted(member.name(), disk.name()));
+              "the disk %2$s of %1$s is not online (%3$s): see martlet status. If it is sound, mount it in any machine, and run martlet disk add DIR there. If it is gone for good: martlet cluster remove %1$s --disk %2$s --dead"
+                  .formatted(member.name(), disk.name(), state));
         }
       }
     }
@@ -57,21 +64,21 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
     return online(reports(client, List.of(member)), member, disk).isPresent();
   }
 
-  private static Map<Endpoint, Optional<DevicesReport>> reports(
-      NodeClient client, List<Member> members) {
-    return Reports.of(
-        client,
-        members.stream().map(Member::endpoint).toList(),
-        DevicesReport.PATH,
-        DevicesReport.class);
+  /// Of the servers that answer.
+  private static Map<Endpoint, DevicesReport> reports(NodeClient client, List<Member> members) {
+    Map<Endpoint, DevicesReport> reports = new HashMap<>();
+    List<Endpoint> open = members.stream().map(Member::endpoint).toList();
+    for (int attempt = 0; attempt < ATTEMPTS && !open.isEmpty(); attempt++) {
+      Reports.of(client, open, DevicesReport.PATH, DevicesReport.class)
+          .forEach((server, report) -> report.ifPresent(told -> reports.put(server, told)));
+      open = List.copyOf(Maps.filterValues(reports, DevicesReport::lacksAnswers).keySet());
+    }
+    return reports;
   }
 
   /// From the disks that answer, by their share of the partitions.
   private static long data(
-      Layout layout,
-      LayoutRing ring,
-      StoragePolicy policy,
-      Map<Endpoint, Optional<DevicesReport>> reports) {
+      Layout layout, LayoutRing ring, StoragePolicy policy, Map<Endpoint, DevicesReport> reports) {
     double bytes = 0;
     double shares = 0;
     for (Member member : layout.living()) {
@@ -89,10 +96,13 @@ public record DiskSurvey(Map<String, Long> data, List<String> offline) {
   }
 
   private static Optional<DevicesReport.Device> online(
-      Map<Endpoint, Optional<DevicesReport>> reports, Member member, Disk disk) {
-    return reports
-        .getOrDefault(member.endpoint(), Optional.empty())
-        .flatMap(report -> report.device(disk.name()))
-        .filter(DevicesReport.Device::serves);
+      Map<Endpoint, DevicesReport> reports, Member member, Disk disk) {
+    return reported(reports, member, disk).filter(DevicesReport.Device::serves);
+  }
+
+  private static Optional<DevicesReport.Device> reported(
+      Map<Endpoint, DevicesReport> reports, Member member, Disk disk) {
+    return Optional.ofNullable(reports.get(member.endpoint()))
+        .flatMap(report -> report.device(disk.name()));
   }
 }
