@@ -71,6 +71,8 @@ final class EntryCodec {
     }
     if (clocks != null) {
       write(to, clocks);
+    } else if (entry.clearVolumes() > 0) {
+      varint(to, entry.clearVolumes());
     }
     BodyId coded = entry.codedBody();
     if (coded != null) {
@@ -152,7 +154,8 @@ final class EntryCodec {
       body =
           new BodyLocation.InFragments(new BodyId(new Timestamp(from.getLong(), from.getLong())));
     }
-    return new IndexEntry(clocks, sequence, record, body, due, deleteAt, oldest, traits);
+    int clear = clocks == null && from.hasRemaining() ? (int) varint(from) : 0;
+    return new IndexEntry(clocks, sequence, record, body, due, deleteAt, oldest, clear, traits);
   }
 
   private static RecordLocation readLocation(ByteBuffer from) {

@@ -18,6 +18,7 @@ import org.martlet.objectserver.volume.RecordLocation;
 /// @param due bit n: a listing update to target n is due
 /// @param deleteAt seconds since the epoch at which the object expires; 0 for never
 /// @param oldestVolume the oldest volume that may have a record of this key
+/// @param clearVolumes see [org.martlet.objectserver.volume.RecordHeader#clearVolumes]
 /// @param traits a set of [#WATCHED] and [#REMOVED]
 public record IndexEntry(
     @Nullable ObjectClocks clocks,
@@ -27,6 +28,7 @@ public record IndexEntry(
     long due,
     long deleteAt,
     int oldestVolume,
+    int clearVolumes,
     int traits) {
 
   /// If this object is replaced, the device keeps a note about it.
@@ -44,7 +46,7 @@ public record IndexEntry(
       long due,
       long deleteAt,
       int oldestVolume) {
-    this(clocks, sequence, record, body, due, deleteAt, oldestVolume, 0);
+    this(clocks, sequence, record, body, due, deleteAt, oldestVolume, 0, 0);
   }
 
   /// The entry for a record of an object or tombstone.
@@ -64,12 +66,20 @@ public record IndexEntry(
         due,
         state.dueAt(),
         oldestVolume,
+        0,
         envelope.record().key().facet().isQueued() ? 0 : traits);
   }
 
   /// The entry for a key that is gone.
-  public static IndexEntry gone(long sequence, RecordLocation record, int oldestVolume) {
-    return new IndexEntry(null, sequence, record, BodyLocation.NONE, 0, 0, oldestVolume);
+  public static IndexEntry gone(
+      long sequence, RecordLocation record, int oldestVolume, int clearVolumes) {
+    return new IndexEntry(
+        null, sequence, record, BodyLocation.NONE, 0, 0, oldestVolume, clearVolumes, 0);
+  }
+
+  /// The newest volume that may have an object or a tombstone of this key.
+  public int newestVolume() {
+    return clearVolumes == 0 ? record.volume() : record.volume() - clearVolumes - 1;
   }
 
   /// Whether the device must keep a note when this object is replaced.
@@ -100,6 +110,6 @@ public record IndexEntry(
   /// The same without these due marks.
   public IndexEntry withoutDue(long marks) {
     return new IndexEntry(
-        clocks, sequence, record, body, due & ~marks, deleteAt, oldestVolume, traits);
+        clocks, sequence, record, body, due & ~marks, deleteAt, oldestVolume, clearVolumes, traits);
   }
 }

@@ -11,6 +11,7 @@ import org.martlet.objectserver.state.ObjectKey;
 /// @param checksums of that body
 /// @param oldestVolume the oldest volume that may have a record of the same key; 0 for the volume
 ///     of this record
+/// @param clearVolumes see [RecordHeader#clearVolumes]
 public record LogEntry(
     RecordKind kind,
     ObjectKey key,
@@ -18,11 +19,30 @@ public record LogEntry(
     ByteBuffer envelope,
     List<ByteBuffer> body,
     BodyChecksums checksums,
-    int oldestVolume) {
-  /// A record without a body in it.
-  public static LogEntry withoutBody(
-      RecordKind kind, ObjectKey key, long sequence, ByteBuffer envelope, int oldestVolume) {
+    int oldestVolume,
+    int clearVolumes) {
+  /// A record of an object or a tombstone.
+  public LogEntry(
+      RecordKind kind,
+      ObjectKey key,
+      long sequence,
+      ByteBuffer envelope,
+      List<ByteBuffer> body,
+      BodyChecksums checksums,
+      int oldestVolume) {
+    this(kind, key, sequence, envelope, body, checksums, oldestVolume, 0);
+  }
+
+  public static LogEntry gone(
+      RecordKind kind, ObjectKey key, long sequence, int oldestVolume, int clearVolumes) {
     return new LogEntry(
-        kind, key, sequence, envelope, List.of(), BodyChecksums.EMPTY, oldestVolume);
+        kind,
+        key,
+        sequence,
+        ByteBuffer.allocate(0),
+        List.of(),
+        BodyChecksums.EMPTY,
+        oldestVolume,
+        clearVolumes);
   }
 }

@@ -20,6 +20,8 @@ import org.martlet.objectserver.state.ObjectKey;
 /// @param syncedTo everything in this volume below this offset was on stable storage before this
 ///     record was written
 /// @param oldestVolume the oldest volume that may have a record of the same key
+/// @param clearVolumes of a gone record that was moved: so many volumes just before its own have
+///     only gone records of the key
 public record RecordHeader(
     RecordKind kind,
     ObjectKey key,
@@ -28,7 +30,8 @@ public record RecordHeader(
     int bodyLength,
     int envelopeCrc,
     long syncedTo,
-    int oldestVolume) {
+    int oldestVolume,
+    int clearVolumes) {
   /// The size of the header of a name's own record; others have a longer one.
   public static final int BYTES = 64;
 
@@ -43,6 +46,8 @@ public record RecordHeader(
 
   /// The largest body within a record.
   public static final int MAX_BODY = 4 << 20;
+
+  public static final int MAX_CLEAR_VOLUMES = 0xffff;
 
   private static final int MAGIC = 0x4352_544d;
   private static final int FLAG_DURABLE = 1;
@@ -77,7 +82,7 @@ public record RecordHeader(
     to.putInt(MAGIC);
     to.put((byte) kind.code()).put((byte) FLAG_DURABLE).put((byte) key.variant());
     to.put((byte) key.facet().code());
-    to.putShort((short) key.policy()).putShort((short) 0);
+    to.putShort((short) key.policy()).putShort((short) clearVolumes);
     to.putInt(envelopeLength).putLong(sequence);
     key.hash().write(to.order(ByteOrder.BIG_ENDIAN));
     to.order(ByteOrder.LITTLE_ENDIAN);
@@ -143,7 +148,8 @@ public record RecordHeader(
         bodyLength,
         bytes.getInt(44),
         bytes.getLong(48),
-        bytes.getInt(56));
+        bytes.getInt(56),
+        Short.toUnsignedInt(bytes.getShort(10)));
   }
 
   /// Null if this program does not know its facet.

@@ -165,7 +165,8 @@ public final class VolumeWriter implements AutoCloseable {
         Math.toIntExact(entry.checksums().size()),
         (int) envelopeCrc.getValue(),
         groupStart,
-        entry.oldestVolume() == 0 ? number : entry.oldestVolume());
+        entry.oldestVolume() == 0 ? number : entry.oldestVolume(),
+        entry.clearVolumes());
   }
 
   /// Checksum table, record checksum and padding.

@@ -2,6 +2,7 @@ package org.martlet.objectserver.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HexFormat;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -39,6 +40,15 @@ class EntryCodecTest {
     IndexEntry entry =
         new IndexEntry(clocks, -1L >>> 1, at, new BodyLocation.InRecord(body), 7, 0, 2000);
     assertThat(EntryCodec.encode(entry)).hasSizeLessThanOrEqualTo(100);
+  }
+
+  @Example
+  void aMovedGoneRecordEndsWithItsClearVolumes() throws KeyValueFault {
+    byte[] stored = HexFormat.of().parseHex("010000000000000000050a4048400703");
+    IndexEntry entry = IndexEntry.gone(5, new RecordLocation(10, 64, 72, 64), 3, 3);
+    assertThat(EntryCodec.encode(entry)).isEqualTo(stored);
+    assertThat(EntryCodec.decode(stored)).isEqualTo(entry);
+    assertThat(entry.newestVolume()).isEqualTo(6);
   }
 
   @Provide

@@ -14,7 +14,7 @@ import org.martlet.objectserver.volume.RecordLocation;
 class VolumeUseTest {
   private static VolumeUse ofGone(int volume, int oldest) {
     RecordLocation at = new RecordLocation(volume, 2048, 72, 64);
-    IndexEntry gone = IndexEntry.gone(5, at, oldest);
+    IndexEntry gone = IndexEntry.gone(5, at, oldest, 0);
     Map<VolumeUse, Long> uses = new HashMap<>();
     VolumeUse.of(gone, uses::put);
     assertThat(uses).hasSize(1).containsValue(72L);

@@ -44,6 +44,11 @@ final class DeviceFormat {
     return version() >= DeviceIdentity.SCALE_FORMAT;
   }
 
+  /// See [GroupLog#moveGone].
+  boolean countsClearVolumes() {
+    return version() >= DeviceIdentity.SCALE_FORMAT;
+  }
+
   boolean keepsVersions() {
     return version() >= 2;
   }

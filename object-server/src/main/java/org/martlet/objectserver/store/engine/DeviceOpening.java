@@ -198,6 +198,7 @@ final class DeviceOpening {
     StartNotes notes = new StartNotes(format, blobIds, table);
     return new Opened(
         new DeviceParts(
+            format,
             index,
             log.volumes(),
             writer,

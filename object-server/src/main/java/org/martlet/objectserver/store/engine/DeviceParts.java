@@ -10,6 +10,7 @@ import org.martlet.objectserver.volume.Volumes;
 
 /// The parts of an open device.
 record DeviceParts(
+    DeviceFormat format,
     ObjectIndex index,
     Volumes volumes,
     VolumeWriter writer,

@@ -427,7 +427,7 @@ final class GroupCommit {
       throws IOException {
     IndexEntry before = current.entry();
     if (before != null) {
-      log.gone(plan.kind(), key, before, before.oldestVolume());
+      log.gone(plan.kind(), key, before);
     }
     return new MutationOutcome.Forgotten();
   }
@@ -441,7 +441,7 @@ final class GroupCommit {
       }
       // A damaged gap mark has just been replaced.
       if (log.written(request.key()) == null) {
-        log.gone(RecordKind.QUARANTINE, request.key(), entry, entry.oldestVolume());
+        log.gone(RecordKind.QUARANTINE, request.key(), entry);
       }
       if (entry.body() instanceof BodyLocation.InBlob blob) {
         quarantined.add(blob.id());
@@ -491,9 +491,12 @@ final class GroupCommit {
 
   /// A gone record is needed while an older volume may have a record of the key.
   private void relocateGone(RecordKind kind, ObjectKey key, IndexEntry entry) throws IOException {
-    OptionalInt oldest = parts.volumes().oldest(entry.oldestVolume(), entry.record().volume());
+    OptionalInt oldest =
+        parts
+            .volumes()
+            .oldest(entry.oldestVolume(), entry.record().volume() - entry.clearVolumes());
     if (oldest.isPresent()) {
-      log.gone(kind, key, entry, oldest.getAsInt());
+      log.moveGone(kind, key, entry, oldest.getAsInt());
     } else {
       change.remove(key, entry);
     }

@@ -23,6 +23,7 @@ import org.martlet.objectserver.store.NewBody;
 import org.martlet.objectserver.volume.BodyChecksums;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.LogEntry;
+import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordLocation;
 
@@ -134,10 +135,24 @@ final class GroupLog {
   }
 
   /// Writes that the device no longer has the key.
-  void gone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest) throws IOException {
+  void gone(RecordKind kind, ObjectKey key, IndexEntry before) throws IOException {
+    gone(kind, key, before, before.oldestVolume(), 0);
+  }
+
+  /// Writes a gone record again. It must not wait for the volumes that it passes: each move would
+  /// bring new ones.
+  void moveGone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest) throws IOException {
+    // The record may get into a later volume. Too small a count only keeps it longer.
+    int passed = parts.index().position().volume() - before.newestVolume() - 1;
+    int most = parts.format().countsClearVolumes() ? RecordHeader.MAX_CLEAR_VOLUMES : 0;
+    gone(kind, key, before, oldest, Math.clamp(passed, 0, most));
+  }
+
+  private void gone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest, int clear)
+      throws IOException {
     long sequence = parts.sequences().next();
-    LogEntry entry = LogEntry.withoutBody(kind, key, sequence, ByteBuffer.allocate(0), oldest);
-    set(key, before, IndexEntry.gone(sequence, append(entry), oldest));
+    LogEntry entry = LogEntry.gone(kind, key, sequence, oldest, clear);
+    set(key, before, IndexEntry.gone(sequence, append(entry), oldest, clear));
     written.remove(key);
   }
 

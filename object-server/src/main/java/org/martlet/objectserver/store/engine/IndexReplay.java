@@ -114,7 +114,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   /// The index entry for a record.
   static IndexEntry entry(RecordHeader header, @Nullable Envelope envelope, RecordLocation at) {
     return envelope == null
-        ? IndexEntry.gone(header.sequence(), at, header.oldestVolume())
+        ? IndexEntry.gone(header.sequence(), at, header.oldestVolume(), header.clearVolumes())
         : IndexEntry.of(envelope, header.sequence(), at, envelope.due(), header.oldestVolume());
   }
 

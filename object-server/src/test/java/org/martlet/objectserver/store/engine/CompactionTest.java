@@ -40,7 +40,7 @@ class CompactionTest {
         .isInstanceOf(MutationOutcome.Stored.class);
   }
 
-  private static void forget(DeviceStore store, int n) throws StoreFault {
+  static void forget(DeviceStore store, int n) throws StoreFault {
     long sequence = store.lookup(Samples.key(n)).orElseThrow().sequence();
     var forget = new Mutation.Forget(Samples.key(n), Mutation.Forget.Reason.PURGED, sequence);
     assertThat(store.submit(forget).join()).isInstanceOf(MutationOutcome.Forgotten.class);

@@ -51,9 +51,11 @@ class EveryCrashPointTest {
   /// The same for devices of format 2, with [SteppedDevice#NEW_LETTERS].
   private static final List<String> NEW_HISTORIES =
       List.of(
-          "", "PVRMRG", // an object from before versions, a version and a marker, in two volumes
+          "",
+          "PVRMRG", // an object from before versions, a version and a marker, in two volumes
           "VBRURG", // a version whose newer one, a blob, is gone for good
           "VVHRG", // an older version that was made current
+          "VPQRFRGRRKRG", // a drop that was moved past other volumes, in garbage again
           "NPRG", // a note of what was replaced
           "JIPRG", // events of changes that later ones replaced
           "ZRZRG"); // fragments of a body, and of one that it took the place of
