@@ -53,6 +53,24 @@ class PackagesIT {
     assertThat(Files.size(tarball)).isLessThan(LARGEST);
   }
 
+  @Test
+  void theTarballOfAReleaseStartsFromItsCache() throws IOException {
+    Path whole = machine.resolve("martlet.tar.gz");
+    run(HOME.resolve("packaging/pack"), "--tar", whole);
+    assertThat(Files.size(whole)).isLessThan(100_000_000);
+    run("tar", "-xzf", whole, "-C", machine, "--strip-components=1");
+    assertThat(machine.resolve("martlet.aot")).exists();
+
+    List<String> up =
+        List.of(machine + "/martlet", "up", "--data", machine + "/data", "--port", "0");
+    // In this mode, the JVM ends if it cannot use the cache.
+    try (MartletProcess server =
+        MartletProcess.start(
+            Map.of("MARTLET_JAVA_HOME", "", "MARTLET_JVM_OPTS", "-XX:AOTMode=on"), up)) {
+      assertServes(server);
+    }
+  }
+
   /// `mc admin` needs it, and the packages have only a part of its library.
   @Test
   void blake2bIsThere() throws Exception {
@@ -88,15 +106,7 @@ class PackagesIT {
         withoutJava(unpacked.resolve("martlet"), "up", "--data", machine + "/data", "--port", "0");
     try (MartletProcess server = MartletProcess.start(Map.of(), up)) {
       server.await(Pattern.compile("java.home = " + Pattern.quote(unpacked + "/runtime")));
-      String url = server.await(Pattern.compile("ready: (http://127.0.0.1:\\d+)")).group(1);
-      try (S3Client s3 = new Tenant(url, "test").s3()) {
-        s3.createBucket(request -> request.bucket("photos"));
-        s3.putObject(request -> request.bucket("photos").key("cat"), RequestBody.fromString("a"));
-        assertThat(
-                s3.getObjectAsBytes(request -> request.bucket("photos").key("cat")).asUtf8String())
-            .isEqualTo("a");
-        assertThat(s3.listObjectsV2(request -> request.bucket("photos")).contents()).hasSize(1);
-      }
+      assertServes(server);
     }
     assertThat(Files.readString(unpacked.resolve("runtime/release"))).contains(modulesInUse());
 
@@ -221,5 +231,16 @@ class PackagesIT {
     MartletProcess.Finished finished = MartletProcess.run(command, null);
     assertThat(finished.exitCode()).as(command + "\n" + finished.output()).isZero();
     return finished.output();
+  }
+
+  private static void assertServes(MartletProcess server) {
+    String url = server.await(Pattern.compile("ready: (http://127.0.0.1:\\d+)")).group(1);
+    try (S3Client s3 = new Tenant(url, "test").s3()) {
+      s3.createBucket(request -> request.bucket("photos"));
+      s3.putObject(request -> request.bucket("photos").key("cat"), RequestBody.fromString("a"));
+      assertThat(s3.getObjectAsBytes(request -> request.bucket("photos").key("cat")).asUtf8String())
+          .isEqualTo("a");
+      assertThat(s3.listObjectsV2(request -> request.bucket("photos")).contents()).hasSize(1);
+    }
   }
 }
