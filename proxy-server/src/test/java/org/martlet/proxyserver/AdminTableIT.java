@@ -278,6 +278,13 @@ class AdminTableIT {
     assertThat(failed).isEmpty();
   }
 
+  @Test
+  void anEmptyAccountInAQueryIsRefused() throws Exception {
+    var response = ask(OPERATOR, "PUT", "/api/v1/remotes/far/grants?account=&bucket=photos", "");
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains("is empty");
+  }
+
   private static String randomText(Random random, String name) {
     return random.nextBoolean() ? NAMES.getOrDefault(name, "photos") : pick(random, TEXTS);
   }

@@ -26,6 +26,9 @@ public record GivenNames(Supplier<List<String>> prefixes, Constraints constraint
   }
 
   private static String checked(String name) {
+    if (name.isEmpty()) {
+      throw ApiException.badRequest("The name of an account or a bucket is empty.");
+    }
     if (name.contains("/") || name.contains("\0")) {
       throw ApiException.badRequest("No account or bucket has a slash or a NUL in its name.");
     }
