@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.base.Suppliers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +25,8 @@ import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.MemorySource;
 import org.martlet.remote.Source;
 import org.martlet.storageservice.container.BucketImport;
@@ -106,6 +110,38 @@ class ReplicasIT extends MirrorCase {
     assertArrives("o", "");
     assertThat(there("GET", "/o").statusCode()).isEqualTo(404);
     assertThat(get(target)).isEmpty();
+  }
+
+  @Test
+  void aSubstituteIsYoungerThanItsIdAndStandsWhereItsMarkerStood() throws Exception {
+    pair(ALL);
+    acceptRemovals();
+    String first = put("o", "one");
+    String marker = header(s3("DELETE", "/o", ""), "x-amz-version-id");
+
+    assertArrives("o", marker);
+    there("DELETE", "/o?versionId=" + marker);
+
+    Supplier<String> meanwhile = Suppliers.memoize(() -> put("o", "two"));
+    forger =
+        text -> {
+          assertThat(meanwhile.get()).isNotEqualTo(first);
+          return text;
+        };
+    copy("o", first);
+    String second = meanwhile.get();
+    ObjectHead substitute =
+        service.layers().foreign().look(caller(), in(target, "o"), Optional.empty());
+    assertThat(substitute.isMarker()).isTrue();
+    assertThat(substitute.data().ticks()).isGreaterThan(VersionId.parse(second).moment().ticks());
+    assertThat(get(target)).isEmpty();
+
+    s3("DELETE", "/o?versionId=" + marker, "");
+    assertArrives("o", second);
+    assertThat(get(target + "/o")).isEqualTo("two");
+    assertThat(get(target)).isEqualTo("o\n");
+    copy("o", marker);
+    assertSameVersions();
   }
 
   @Test

@@ -137,7 +137,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
     }
     Slot slot = new Slot(path, of, clock, !SourceClocks.isNull(version));
     if (version.deleteMarker()) {
-      cluster.writes().mark(caller, slot, SourceClocks.id(version));
+      cluster.writes().mark(caller, slot, slot.version(), SourceClocks.id(version));
       return Copied.one(0, Set.of());
     }
     return new BodyCopy(this, version, slot, replaces).run();
@@ -146,7 +146,9 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
   @Override
   public void hide(Timestamp clock) throws InterruptedException {
     if (ContainerVersioning.of(container()) != Versioning.NEVER) {
-      cluster.writes().mark(caller, new Slot(path, of, clock, false), ListedVersion.NULL);
+      cluster
+          .writes()
+          .mark(caller, new Slot(path, of, clock, false), VersionId.NULL, ListedVersion.NULL);
     }
   }
 

@@ -48,9 +48,17 @@ public record VersionState(
         head.isMarker() ? Kind.MARKER : ended, version.moment(), head.data(), "", Optional.empty());
   }
 
-  /// A delete marker whose id is its clock.
-  public static VersionState marker(Timestamp clock) {
-    return new VersionState(Kind.MARKER, clock, clock, "", Optional.empty());
+  public static VersionState marker(Timestamp moment, Timestamp clock) {
+    return new VersionState(Kind.MARKER, moment, clock, "", Optional.empty());
+  }
+
+  /// Where a version stands among those of its name. A delete marker can be younger than its id.
+  public static Timestamp placeOf(ObjectHead head) {
+    return head.isMarker() && !head.version().isNull() ? head.version().moment() : head.data();
+  }
+
+  public Timestamp place() {
+    return version().isNull() ? clock : moment;
   }
 
   public VersionId version() {

@@ -190,7 +190,7 @@ public final class ForeignWrites {
   /// Changes the locks of a version, also to weaker ones, but for a retention in compliance mode.
   ///
   /// @param change gives the registers for a state that no other decision follows; none to do
-  // nothing
+  /// nothing
   public void decide(Caller caller, Slot slot, Function<ObjectHead, Map<Register, String>> change)
       throws InterruptedException {
     locks.set(
@@ -216,17 +216,18 @@ public final class ForeignWrites {
     }
   }
 
-  /// Stores a delete marker.
+  /// Stores a delete marker as of the slot's clock.
   ///
   /// @param id at the source
-  public void mark(Caller caller, Slot slot, String id) throws InterruptedException {
+  public void mark(Caller caller, Slot slot, VersionId version, String id)
+      throws InterruptedException {
     ContainerInfo container = allowed(caller, slot);
     ObjectTarget target = target(caller, slot, container);
     writer.copy(
         target,
-        slot.isVersion() ? new PutMarker(slot.version(), id) : new Delete(Versioning.SUSPENDED),
+        slot.isVersion() ? new PutMarker(version, id) : new Delete(Versioning.SUSPENDED),
         slot.clock());
-    racing.confirm(target, container, Optional.of(slot.version()));
+    racing.confirm(target, container, Optional.of(version));
   }
 
   /// Makes a version the current one as of the slot's clock.

@@ -32,7 +32,9 @@ record Appraisal(
       return Receipt.SAME;
     }
     boolean isBehind =
-        offer.chosenAt().isAfter(Timestamp.max(current.data(), current.madeCurrent()));
+        offer
+            .chosenAt()
+            .isAfter(Timestamp.max(VersionState.placeOf(current), current.madeCurrent()));
     return new Receipt(
         isBehind ? Receipt.Kind.CHANGED : Receipt.Kind.AHEAD,
         current.isLive()

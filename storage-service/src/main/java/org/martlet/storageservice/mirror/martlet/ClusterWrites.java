@@ -175,11 +175,11 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
   @Override
   public void mark(VersionState marker) throws InterruptedException {
     reserveId(marker);
-    boolean isVersion = !marker.version().isNull();
     foreign()
         .mark(
             caller,
-            slot(isVersion ? marker.moment() : marker.clock(), isVersion),
+            slot(marker.clock(), !marker.version().isNull()),
+            marker.version(),
             marker.foreignId());
   }
 

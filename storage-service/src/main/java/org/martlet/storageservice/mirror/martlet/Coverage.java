@@ -25,7 +25,8 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
     }
     Timestamp clock = head.data();
     VersionId version = subject.version().orElseThrow();
-    // An expiry that removes a version leaves a later delete marker with its id.
+    // A delete marker that is younger than its id travels as a removal: it has replaced an expired
+    // version, or is the substitute for a removed marker.
     if (head.isMarker() && (version.isNull() || clock.ticks() == version.moment().ticks())) {
       return subject
           .ruleAt(clock)

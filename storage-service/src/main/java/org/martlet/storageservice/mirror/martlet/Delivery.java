@@ -17,6 +17,7 @@ import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 import org.martlet.storageservice.mirror.VersionContent;
+import org.martlet.storageservice.mirror.VersionState;
 
 /// Sends or compares one [Subject]: decides whether the rules want it at the destination, offers
 /// its state, and notes the result.
@@ -75,7 +76,7 @@ final class Delivery {
 
   private boolean isChosen(Subject subject) {
     Timestamp at = current.madeCurrent();
-    return at.isAfter(current.data())
+    return at.isAfter(VersionState.placeOf(current))
         && (subject.ruleAt(at).isPresent()
             || (current.isLive() && subject.ruleFor(current).isPresent()));
   }
@@ -125,7 +126,7 @@ final class Delivery {
     boolean isHidden =
         head.isLive()
             && current.isMarker()
-            && current.data().isAfter(head.data())
+            && VersionState.placeOf(current).isAfter(head.data())
             && subject.sends(current);
     return new Offer(
         subject.name(),
@@ -168,6 +169,7 @@ final class Delivery {
       VersionId below = versionIn(receipt);
       ObjectHead head = look(below);
       if (head.isLive() || (!head.isKnown() && current.isLive())) {
+        sendCurrentMarker(subject);
         receipt = channel.ask(new Message.Apply(offer.uncovering(below), false));
       } else if (head.isKnown() && isRemovedThere(subject.of(below, true), head, offer.terms())) {
         receipt = channel.ask(new Message.Apply(offer, false));
@@ -180,6 +182,19 @@ final class Delivery {
       }
     }
     return receipt;
+  }
+
+  /// Another delete marker may hide here what a removal is about to uncover there.
+  private void sendCurrentMarker(Subject removed) throws SourceFault, InterruptedException {
+    ObjectHead head = records.look(Optional.empty());
+    if (!head.isMarker()) {
+      return;
+    }
+    Subject marker = removed.of(head.version(), false);
+    Optional<Offer.Terms> terms = new Coverage(marker, head, bucket).terms();
+    if (terms.isPresent()) {
+      channel.ask(new Message.Apply(offer(marker, head, terms.get(), Timestamp.ZERO), false));
+    }
   }
 
   private boolean isRemovedThere(Subject subject, ObjectHead head, Offer.Terms terms)

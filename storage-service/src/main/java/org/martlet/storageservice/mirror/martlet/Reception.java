@@ -160,7 +160,7 @@ final class Reception {
     // A source whose chosen version is gone names its newest one, and may get a newer one later.
     if (!at.isAfter(known)
         && LockableVersion.isSameWrite(at, known)
-        && offer.state().clock().isAfter(records.look(Optional.empty()).data())) {
+        && offer.state().place().isAfter(VersionState.placeOf(records.look(Optional.empty())))) {
       at = new Timestamp(known.ticks(), known.offset() + 1);
     }
     if (at.isAfter(known)) {
@@ -178,7 +178,7 @@ final class Reception {
     }
     ObjectHead current = records.look(Optional.empty());
     if ((current.isLive() || current.isMarker())
-        && current.data().ticks() > offer.state().clock().ticks()) {
+        && VersionState.placeOf(current).ticks() > offer.state().clock().ticks()) {
       return;
     }
     VersionState marker = offer.hiddenBy().get();
@@ -187,18 +187,27 @@ final class Reception {
       if (!there.isKnown()) {
         mark(marker);
       }
-      if (!there.isKnown() || (there.isMarker() && there.data().isAfter(offer.state().clock()))) {
+      if (!there.isKnown()
+          || (there.isMarker() && VersionState.placeOf(there).isAfter(offer.state().clock()))) {
         return;
       }
-      marker = substitute(marker.clock());
+      marker = substitute(marker.place());
     }
     throw new Failure(
         Failure.Kind.INVALID,
         "The delete marker in front of this version was removed too often at the destination.");
   }
 
-  private static VersionState substitute(Timestamp marker) {
-    return VersionState.marker(new Timestamp(marker.ticks(), marker.offset() + (1 << Short.SIZE)));
+  /// Its clock is the present, and later than its id. So the mirrors of this bucket send it
+  /// wherever they send the removal of the first marker, however old that marker was.
+  private VersionState substitute(Timestamp marker) {
+    Timestamp now = Timestamp.max(Timestamp.of(clock.instant()), marker.nextTick());
+    return VersionState.marker(
+        justAbove(marker), new Timestamp(now.ticks(), LockableVersion.offset(1, false)));
+  }
+
+  private static Timestamp justAbove(Timestamp marker) {
+    return new Timestamp(marker.ticks(), marker.offset() + (1 << Short.SIZE));
   }
 
   /// Prepares the removal of a delete marker, or removes its substitute.
@@ -214,7 +223,7 @@ final class Reception {
     }
     VersionId next = version();
     for (int i = 0; i < SUBSTITUTES; i++) {
-      next = substitute(next.moment()).version();
+      next = new VersionId(justAbove(next.moment()));
       ObjectHead there = look(next);
       if (there.isMarker()) {
         Optional<Receipt> waiting = hidden(next);
@@ -238,7 +247,7 @@ final class Reception {
   }
 
   private void mark(VersionState marker) throws InterruptedException {
-    displaceBelow(marker.version().isNull() ? marker.clock() : marker.moment());
+    displaceBelow(marker.place());
     writes.mark(marker);
   }
 
@@ -250,7 +259,7 @@ final class Reception {
     }
     ObjectHead current = records.look(Optional.empty());
     if (current.isKnown()) {
-      if (current.madeCurrent().isAfter(current.data())) {
+      if (current.madeCurrent().isAfter(VersionState.placeOf(current))) {
         displace(current);
       }
       Optional<VersionId> below = records.bodyBelow(new VersionId(successor));

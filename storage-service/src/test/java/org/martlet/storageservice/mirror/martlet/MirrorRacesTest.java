@@ -90,6 +90,60 @@ class MirrorRacesTest {
     assertThat(target.name.versions()).containsExactly(version);
   }
 
+  /// The target gets a substitute for a marker that is older than its own last walk.
+  private VersionId markerThatTheTargetReplaces(Option... back) throws Exception {
+    target.mirrorTo(source, back);
+    source.consents = true;
+    clock.advance(Duration.ofHours(1));
+    VersionId version = source.put();
+    VersionId marker = source.delete();
+    clock.advance(Duration.ofDays(5));
+    target.walk();
+    source.send(marker);
+    target.remove(marker);
+    source.send(version);
+    return marker;
+  }
+
+  @Test
+  void aSubstituteGoesBackAfterALongOutage() throws Exception {
+    markerThatTheTargetReplaces(Option.MARKERS, Option.REMOVALS);
+    target.walk();
+    assertThat(source.name.shown()).isEmpty();
+    assertThat(source.name.versions()).isEqualTo(target.name.versions());
+  }
+
+  @Test
+  void theRemovalOfAMarkerDoesNotOvertakeItsSubstitute() throws Exception {
+    target.send(markerThatTheTargetReplaces(Option.MARKERS, Option.REMOVALS));
+    assertThat(source.name.shown()).isEmpty();
+    assertThat(source.name.versions()).isEqualTo(target.name.versions());
+  }
+
+  @Test
+  void withoutRemovalsTheSourceKeepsItsMarkerAndNeedsNoSubstitute() throws Exception {
+    VersionId marker = markerThatTheTargetReplaces(Option.MARKERS);
+    target.walk();
+    assertThat(source.name.versions()).hasSize(2).startsWith(marker);
+    assertThat(target.compare(Optional.of(target.name.versions().getFirst())))
+        .isEqualTo(Compared.EQUAL);
+  }
+
+  @Test
+  void aVersionAboveASubstituteGetsItsOwnMarker() throws Exception {
+    VersionId first = source.put();
+    VersionId marker = source.delete();
+    source.send(marker);
+    target.remove(marker);
+    clock.advance(Duration.ofMinutes(1));
+    source.send(first);
+    VersionId later = new VersionId(marker.moment().nextTick());
+    source.put(later, later.moment());
+    source.delete();
+    source.send(later);
+    assertThat(target.name.shown()).isEmpty();
+  }
+
   @Test
   void anExtendedRetentionIsAChange() throws Exception {
     source.locks = true;

@@ -40,6 +40,9 @@ final class SimulatedSites {
   /// The versions that clients have written, and no client has removed.
   private final Set<VersionId> kept = new HashSet<>();
 
+  /// All versions and delete markers that clients have written.
+  private final Set<VersionId> written = new HashSet<>();
+
   private boolean isCut;
   private boolean isCalm;
   private int depth;
@@ -140,8 +143,12 @@ final class SimulatedSites {
     clock.advance(Duration.ofMillis(random.nextInt(1, 30_000)));
     MemorySite site = any(senders);
     switch (random.nextInt(20)) {
-      case 0, 1 -> kept.add(site.put());
-      case 2 -> site.delete();
+      case 0, 1 -> {
+        VersionId version = site.put();
+        kept.add(version);
+        written.add(version);
+      }
+      case 2 -> written.add(site.delete());
       case 3, 4, 5, 6, 7 -> change(site);
       case 8 -> applyRules(any(List.of(home, far)));
       case 9 -> attempt(site::walk);
@@ -235,7 +242,11 @@ final class SimulatedSites {
             || there.stream().filter(from.name.removed::contains).allMatch(from.refused::contains),
         "a removal has not arrived");
     for (VersionId version : from.name.versions()) {
-      check(there.contains(version) || to.name.removed.contains(version), "a record is missing");
+      // Only a site that gets the removal of a marker needs its substitute.
+      boolean isDue = removals || written.contains(version);
+      check(
+          !isDue || there.contains(version) || to.name.removed.contains(version),
+          "a record is missing");
       check(refused.contains(version) || !from.owes(version), "a version stays pending");
       if (there.contains(version) && from.name.head(version).isLive()) {
         checkVersion(from, version, to.name.head(version), refused.contains(version));
