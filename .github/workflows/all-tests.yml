@@ -13,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 360
     # The tests need Debian's packages, root, loop devices and namespaces. An engine's layers cannot lie on an overlay.
     container:
       image: debian:12
