@@ -21,6 +21,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.change.ConsoleChanges;
@@ -66,6 +67,7 @@ public final class TestMachine implements AutoCloseable {
   private final Running running = new Running();
   private Cluster cluster;
   private NodeClient client;
+  private Readiness readiness;
   private ProxyServer proxy;
   private SmallObjects objects;
 
@@ -92,7 +94,9 @@ public final class TestMachine implements AutoCloseable {
   public static TestMachine configured(Path root, int disks, Settings settings) throws IOException {
     TestMachine machine = founding(root, disks);
     settings.change(machine.home);
-    return machine.start();
+    machine.start().readiness.started();
+    Waiting.await("its devices are open", () -> machine.readiness.whyNot().isEmpty());
+    return machine;
   }
 
   /// A machine with one disk that joins the cluster of this one.
@@ -195,6 +199,7 @@ public final class TestMachine implements AutoCloseable {
             "runtime",
             new SharedRuntime(
                 MEMORY, cluster, ProcessLog.quiet(), AuditConfig.DEFAULT.orIn(home.audit())));
+    readiness = runtime.readiness();
     client = NodeClient.over(runtime.client(), cluster, Duration.ofSeconds(30));
     StorageNode.startBesideProxy(home.etc(), cluster, runtime, running);
     proxy =
