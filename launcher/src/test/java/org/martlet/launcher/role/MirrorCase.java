@@ -46,7 +46,20 @@ abstract class MirrorCase extends CopyCase {
 
   void pair(List<Option> options, String... settings) throws Exception {
     source = create("source" + pairs, settings);
-    target = create("target" + pairs++, settings);
+    target = create("target" + pairs, settings);
+    connect(options);
+  }
+
+  /// From now on, the test drives a mirror from the target to the source.
+  void turnAround(List<Option> options) throws Exception {
+    ObjectPath former = source;
+    source = target;
+    target = former;
+    connect(options);
+  }
+
+  private void connect(List<Option> options) throws Exception {
+    pairs++;
     bucket = source;
     forger = UnaryOperator.identity();
     key = CopyCase::caller;

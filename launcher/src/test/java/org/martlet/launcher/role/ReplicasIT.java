@@ -145,6 +145,22 @@ class ReplicasIT extends MirrorCase {
   }
 
   @Test
+  void theRemovalOfAMarkerGoesBackWithItsSubstitute() throws Exception {
+    pair(ALL);
+    String version = put("o", "one");
+    String marker = header(s3("DELETE", "/o", ""), "x-amz-version-id");
+    assertArrives("o", marker);
+    there("DELETE", "/o?versionId=" + marker);
+    assertArrives("o", version);
+
+    turnAround(ALL);
+    acceptRemovals();
+    assertArrives("o", marker);
+    assertThat(get(target)).isEmpty();
+    assertSameVersions();
+  }
+
+  @Test
   void noStoredFormTravels() throws Exception {
     pair(ALL);
     String id = put("o", LARGE);

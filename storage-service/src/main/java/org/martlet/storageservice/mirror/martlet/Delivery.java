@@ -169,7 +169,13 @@ final class Delivery {
       VersionId below = versionIn(receipt);
       ObjectHead head = look(below);
       if (head.isLive() || (!head.isKnown() && current.isLive())) {
-        sendCurrentMarker(subject);
+        Receipt cover = sendCurrentMarker(subject);
+        if (cover.kind() == Receipt.Kind.REFUSED) {
+          return new Receipt(
+              Receipt.Kind.REFUSED,
+              "The delete marker stays at the destination, which refuses the source's current one. "
+                  + cover.text());
+        }
         receipt = channel.ask(new Message.Apply(offer.uncovering(below), false));
       } else if (head.isKnown() && isRemovedThere(subject.of(below, true), head, offer.terms())) {
         receipt = channel.ask(new Message.Apply(offer, false));
@@ -185,16 +191,16 @@ final class Delivery {
   }
 
   /// Another delete marker may hide here what a removal is about to uncover there.
-  private void sendCurrentMarker(Subject removed) throws SourceFault, InterruptedException {
+  private Receipt sendCurrentMarker(Subject removed) throws SourceFault, InterruptedException {
     ObjectHead head = records.look(Optional.empty());
     if (!head.isMarker()) {
-      return;
+      return Receipt.SAME;
     }
     Subject marker = removed.of(head.version(), false);
     Optional<Offer.Terms> terms = new Coverage(marker, head, bucket).terms();
-    if (terms.isPresent()) {
-      channel.ask(new Message.Apply(offer(marker, head, terms.get(), Timestamp.ZERO), false));
-    }
+    return terms.isPresent()
+        ? channel.ask(new Message.Apply(offer(marker, head, terms.get(), Timestamp.ZERO), false))
+        : Receipt.SAME;
   }
 
   private boolean isRemovedThere(Subject subject, ObjectHead head, Offer.Terms terms)

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.mirror.MirrorRule.Option;
 import org.martlet.common.model.Timestamp;
@@ -16,6 +18,7 @@ import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.ManualClock;
 import org.martlet.storageservice.mirror.Compared;
+import org.martlet.storageservice.mirror.Sent;
 
 /// Each way in which replication could lose data, or bring it back.
 class MirrorRacesTest {
@@ -118,6 +121,55 @@ class MirrorRacesTest {
     target.send(markerThatTheTargetReplaces(Option.MARKERS, Option.REMOVALS));
     assertThat(source.name.shown()).isEmpty();
     assertThat(source.name.versions()).isEqualTo(target.name.versions());
+  }
+
+  @Test
+  void aMarkerStaysWhileItsSubstituteIsRefused() throws Exception {
+    VersionId marker = markerThatTheTargetReplaces(Option.MARKERS, Option.REMOVALS);
+    Channel open = target.line;
+    target.line =
+        (ask, body) ->
+            ask instanceof Message.Apply apply && apply.offer().state().exists()
+                ? new Receipt(Receipt.Kind.REFUSED, "No right.")
+                : open.ask(ask, body);
+    Sent sent = target.send(marker);
+    assertThat(source.name.shown()).isEmpty();
+    assertThat(sent)
+        .isEqualTo(
+            Sent.refused(
+                "The delete marker stays at the destination, which refuses the source's current one. No right."));
+    target.line = open;
+    target.walk();
+    assertThat(source.name.versions()).isEqualTo(target.name.versions());
+  }
+
+  /// The digits are the order in which the version, the removal and the substitute go on.
+  @ParameterizedTest
+  @ValueSource(strings = {"012", "021", "102", "120", "201", "210"})
+  void aThirdSiteNeverShowsWhatASubstituteHides(String order) throws Exception {
+    var third = new MemorySite('c', clock);
+    third.consents = true;
+    target.mirrorTo(third, Option.EXISTING, Option.MARKERS, Option.REMOVALS);
+    clock.advance(Duration.ofHours(1));
+    VersionId version = source.put();
+    VersionId marker = source.delete();
+    source.send(marker);
+    clock.advance(Duration.ofDays(5));
+    target.walk();
+    assertThat(third.name.versions()).containsExactly(marker);
+    target.remove(marker);
+    source.send(version);
+    VersionId substitute = target.name.versions().getFirst();
+    for (int digit : order.chars().toArray()) {
+      target.send(List.of(version, marker, substitute).get(digit - '0'));
+      assertThat(third.name.shown()).isEmpty();
+    }
+    assertThat(third.name.versions()).containsExactly(substitute, version);
+    clock.advance(Duration.ofHours(1));
+    source.remove(marker);
+    source.send(marker);
+    target.walk();
+    assertThat(third.name.versions()).containsExactly(version);
   }
 
   @Test
