@@ -31,7 +31,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 /// Servers also work when nobody asks, and on a slow machine more of that falls between two
 /// requests. So what they spend when idle is subtracted, and the median of some rounds counts. The
 /// verbs take turns: after a minute, each process allocates megabytes at once, which must not fall
-/// into most rounds of one verb.
+/// into most rounds of one verb. Rounds are short and many for the same reason: smaller bursts come
+/// about once a second.
 ///
 /// The limits are a third above what was measured with the JVM's first compiler, which removes no
 /// allocations; small counts have some more room. A change that needs more raises them, and says in
@@ -40,8 +41,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 class RequestCostIT {
   private static final String BUCKET = "costs";
   private static final int WARM_UP = 100;
-  private static final int ROUNDS = 5;
-  private static final int REQUESTS = 40;
+  private static final int ROUNDS = 15;
+  private static final int REQUESTS = 20;
   private static final Duration IDLE = Duration.ofSeconds(2);
 
   private static final Map<String, String> QUIET =
