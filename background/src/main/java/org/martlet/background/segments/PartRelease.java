@@ -35,7 +35,7 @@ import org.martlet.common.protocol.VersionId;
 final class PartRelease {
   /// A manifest that has not arrived after this time is not waited for. It keeps its parts all the
   /// same.
-  private static final Duration LONGEST_WRITE = Duration.ofHours(1);
+  static final Duration LONGEST_WRITE = Duration.ofHours(1);
 
   private final Ledgers ledgers;
   private final PartStore store;

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,8 +54,8 @@ class PartRemovalSimTest {
     Story story = new Story(seed, seed % 2 == 0 ? 25 : 120);
     story.race();
     story.deleteAll();
-    story.world.parts.keySet().stream()
-        .map(UploadNames::uploadOfPart)
+    story
+        .uploadsLeft()
         .forEach(id -> assertThat(story.world.ledgers.get(id)).isNotEqualTo(Ledger.Final.CLOSED));
   }
 
@@ -63,7 +65,7 @@ class PartRemovalSimTest {
     Story story = new Story(seed, 0);
     story.race();
     story.deleteAll();
-    assertThat(story.world.parts).isEmpty();
+    assertThat(story.uploadsLeft()).isEmpty();
     assertThat(story.world.notes).allMatch(Map::isEmpty);
   }
 
@@ -125,10 +127,41 @@ class PartRemovalSimTest {
     assertThat(story.partsOf(mark)).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"55, 0", "70, 3"})
+  void aRemoverWaitsAnHourForAProxyThatStandsStill(int minutes, int leftToTheScan) {
+    Story story = new Story(1, 0);
+    LedgerMark mark = story.uploads.getFirst();
+    Timestamp at = story.world.timestamps.next();
+    var write =
+        new ManifestWrite(
+            story.world,
+            mark,
+            new ManifestWrite.Manifest(at, story.name(0), PartList.of(Story.list(mark, 0)), true));
+    story.world.start(
+        () -> {
+          assertThat(write.announce(at)).isTrue();
+          story.delete(PartsWorld.recordOf(mark));
+        });
+    story.world.run();
+    story.remove(0, Duration.ofMinutes(minutes));
+    assertThat(story.partsOf(mark)).containsAll(Story.list(mark, 0));
+    write.refused(at);
+    story.world.start(write::end);
+    story.world.run();
+    story.remove(0, Duration.ofMinutes(6));
+    assertThat(story.partsOf(mark)).hasSize(leftToTheScan);
+    assertThat(story.world.notes.getFirst()).isEmpty();
+  }
+
   private static final class Story {
     private final PartsWorld world;
     private final Random random;
     private final List<LedgerMark> uploads = new ArrayList<>();
+
+    /// The uploads whose proxy has stood still for longer than removers wait.
+    private final Set<String> overdue = new HashSet<>();
+
     private final int faultEvery;
     private Death death = Death.NEVER;
 
@@ -160,6 +193,14 @@ class PartRemovalSimTest {
 
     List<String> partsOf(LedgerMark mark) {
       return world.parts.keySet().stream().filter(name -> name.startsWith(mark.upload())).toList();
+    }
+
+    /// Those that still have parts, and are not left to the scan.
+    List<String> uploadsLeft() {
+      return world.parts.keySet().stream()
+          .map(UploadNames::uploadOfPart)
+          .filter(id -> !overdue.contains(id))
+          .toList();
     }
 
     Name name(int number) {
@@ -310,6 +351,18 @@ class PartRemovalSimTest {
     }
 
     private boolean write(LedgerMark mark, List<String> parts, Name name, boolean isVersioned)
+        throws Exception {
+      Instant due = world.now.plus(PartRelease.LONGEST_WRITE);
+      try {
+        return send(mark, parts, name, isVersioned);
+      } finally {
+        if (world.now.isAfter(due)) {
+          overdue.add(mark.upload());
+        }
+      }
+    }
+
+    private boolean send(LedgerMark mark, List<String> parts, Name name, boolean isVersioned)
         throws Exception {
       ManifestWrite write =
           new ManifestWrite(
