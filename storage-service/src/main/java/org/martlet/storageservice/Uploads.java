@@ -16,7 +16,6 @@ import java.util.random.RandomGenerator;
 import org.martlet.clusterclient.parts.PartList;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Conditions;
-import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.PercentCoding;
@@ -39,7 +38,6 @@ import org.martlet.storageservice.large.ManifestEntry;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
-import org.martlet.storageservice.object.ObjectRegisters;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
@@ -128,20 +126,15 @@ public final class Uploads {
     String prefix = PercentCoding.encodePath(place.container() + "/" + token + "/");
     Headers kept = attributes.copy().set(Attributes.DLO_MANIFEST, prefix);
     // The record must not expire in place of the object.
-    rename(kept, Attributes.DELETE_AT, Attributes.UPLOAD_DELETE_AT);
+    OpenUpload.rename(kept, Attributes.DELETE_AT, Attributes.UPLOAD_DELETE_AT);
     UploadInitiator.addTo(kept, caller.origin().user());
     kept.setIfAbsent("Content-Type", "application/octet-stream");
     NewObject record =
         new NewObject(kept, Optional.empty(), false).encrypted(encryption).inScopeOf(bucket);
     Stored stored = objects.write(inner, UploadKeys.record(path, token), record, Body.empty());
-    return open(path, token, kept, stored.encryption());
-  }
-
-  private static void rename(Headers attributes, String from, String to) {
-    String value = attributes.get(from);
-    if (value != null) {
-      attributes.remove(from).set(to, value);
-    }
+    return read(inner, path, token, RECORD.withoutCustomerKey())
+        .orElseThrow(EndedUploadFailure::new)
+        .with(stored.encryption());
   }
 
   private static ObjectPath containerOf(ObjectPath object) {
@@ -162,48 +155,21 @@ public final class Uploads {
     // The object's headers and tags were judged when the upload began.
     access.allowed(caller, Effect.of(action, path).tentative());
     Optional<UploadToken> token = UploadToken.parse(id);
-    if (token.isEmpty()) {
-      return Optional.empty();
-    }
+    return token.isEmpty() ? Optional.empty() : read(new FollowUp(caller), path, token.get(), how);
+  }
 
+  private Optional<OpenUpload> read(Caller inner, ObjectPath path, UploadToken token, Reading how)
+      throws InterruptedException {
     try {
-      Found found = objects.read(new FollowUp(caller), UploadKeys.record(path, token.get()), how);
+      Found found = objects.read(inner, UploadKeys.record(path, token), how);
       found.discard();
-      return Optional.of(open(path, token.get(), found.attributes(), found.encryption()));
+      return Optional.of(OpenUpload.of(path, token, found));
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Optional.empty();
       }
       throw failure;
     }
-  }
-
-  private static OpenUpload open(
-      ObjectPath path, UploadToken token, Headers stored, Encryption encryption) {
-    String prefix = PercentCoding.decodeName(stored.getOr(Attributes.DLO_MANIFEST, "")).orElse("");
-    int slash = prefix.indexOf('/');
-    if (slash <= 0) {
-      throw new IllegalStateException(
-          "an open multipart upload names no place: " + path + " " + token);
-    }
-    Headers attributes = Headers.of("Content-Type", stored.getOr("Content-Type", ""));
-    stored.forEach(
-        (name, value) -> {
-          String lower = FieldName.lower(name);
-          if (Attributes.kind(lower).isStored()
-              && !FieldName.same(lower, Attributes.DLO_MANIFEST)) {
-            attributes.set(name, value);
-          }
-        });
-    ObjectRegisters.keep(stored, attributes);
-    rename(attributes, Attributes.UPLOAD_DELETE_AT, Attributes.DELETE_AT);
-    String account = UploadNames.account(path.account());
-    return new OpenUpload(
-        path,
-        token,
-        ObjectPath.container(account, prefix.substring(0, slash)),
-        attributes,
-        encryption);
   }
 
   /// Stores a part. Of several attempts, the one that began last counts.
@@ -300,8 +266,7 @@ public final class Uploads {
 
   private static Headers ofWhole(
       OpenUpload upload, Collection<UploadParts.Recorded> found, long size) {
-    Headers attributes =
-        upload.attributes().copy().set(Attributes.UPLOAD_ID, upload.token().text());
+    Headers attributes = upload.attributes().set(Attributes.UPLOAD_ID, upload.token().text());
     attributes.set(Attributes.LISTED_SIZE, size);
     if (upload.hasLedger()) {
       List<String> names = found.stream().map(UploadParts.Recorded::name).toList();

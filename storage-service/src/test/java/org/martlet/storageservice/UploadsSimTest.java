@@ -42,7 +42,7 @@ import org.martlet.storageservice.seal.Encryption;
 @Timeout(120)
 class UploadsSimTest {
   private static final List<String> KEYS = List.of("a", "b");
-  private static final int STEPS = 500;
+  private static final int STEPS = 1000;
 
   private final Turns turns = new Turns();
   private final MemoryUploads memory = new MemoryUploads(Gated::new);
