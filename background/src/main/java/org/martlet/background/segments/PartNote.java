@@ -7,9 +7,11 @@ import org.martlet.background.backend.HttpQueue;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.work.QueuePage;
 
 /// What a device notes when it replaces or deletes a record with a [LedgerMark].
@@ -41,5 +43,20 @@ public record PartNote(String id, Ledger.Name record, Optional<LedgerMark> mark)
             path ->
                 new PartNote(
                     entry.id(), new Ledger.Name(path, entry.policy()), LedgerMark.in(attributes)));
+  }
+
+  /// The name that clients know: the manifest's own, or that for which the upload was begun.
+  Ledger.Name object() {
+    Optional<ObjectPath> bucket = UploadNames.containerOfUploads(record.path());
+    Optional<UploadNames.Open> upload = UploadNames.open(String.valueOf(record.path().object()));
+    if (bucket.isEmpty() || upload.isEmpty() || mark.isEmpty()) {
+      return record;
+    }
+    return new Ledger.Name(
+        ObjectPath.object(
+            bucket.get().account(),
+            String.valueOf(bucket.get().container()),
+            upload.get().object()),
+        mark.get().partsPolicy());
   }
 }

@@ -5,7 +5,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -17,6 +16,7 @@ import org.martlet.clusterclient.parts.Ledger.Open;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.clusterclient.parts.PartList;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.LedgerMark;
@@ -59,7 +59,7 @@ final class PartRelease {
 
   /// The first step: brings the ledger up to date.
   Verdict judge(LedgerMark mark) throws ReplicaFault {
-    Ledger seen = MajorityCall.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
+    Ledger seen = look(mark);
     if (seen == Ledger.Final.CLOSED) {
       return store.list(mark, "").isEmpty()
           ? Verdict.NOTHING
@@ -84,6 +84,10 @@ final class PartRelease {
       return new Verdict(Optional.empty(), 0, awaitsWriter(open, arrived));
     }
     return verdict(mark, fix(mark, ledger -> ledger.without(gone, hasEnded)), arrived);
+  }
+
+  private Ledger look(LedgerMark mark) throws ReplicaFault {
+    return MajorityCall.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
   }
 
   private Ledger fix(LedgerMark mark, UnaryOperator<Ledger> change) throws ReplicaFault {
@@ -149,15 +153,59 @@ final class PartRelease {
     return part.name().startsWith(UploadNames.attempts(mark.upload()));
   }
 
-  /// The second step: removes what the ledger does not need.
+  /// The result of the second step.
+  sealed interface Freed {
+    record Removed(long objects) implements Freed {}
+
+    /// A request may still use the parts.
+    record Held() implements Freed {}
+
+    /// This object uses parts that the ledger has given up. All are left to the scan.
+    record Contradicted(ObjectPath object) implements Freed {}
+  }
+
+  /// The second step: removes what neither the ledger nor a manifest needs.
   ///
   /// @param fixed of a [Verdict]
-  /// @return how many objects were removed; empty if a request may still use them
-  OptionalLong free(LedgerMark mark, Ledger fixed) throws ReplicaFault {
+  /// @param names where manifests of the upload may be
+  Freed free(LedgerMark mark, Ledger fixed, Set<Ledger.Name> names) throws ReplicaFault {
     if (store.holds(mark.upload()) != PartHolds.State.FREE) {
-      return OptionalLong.empty();
+      return new Freed.Held();
     }
-    Predicate<Part> isNeeded = fixed instanceof Open open ? needed(mark, open) : part -> false;
+    Optional<Set<String>> needed =
+        fixed instanceof Open open ? needed(mark, open) : Optional.of(Set.of());
+    if (needed.isEmpty()) {
+      return remove(mark, part -> isAttempt(mark, part));
+    }
+    for (Ledger.Name name : names) {
+      if (usesMore(name, mark, needed.get())) {
+        fix(mark, Ledger::overruled);
+        return new Freed.Contradicted(name.path());
+      }
+    }
+    // A rename overrules the ledger before it takes an unknown manifest away from these names.
+    return look(mark) == Ledger.Final.ABANDONED
+        ? new Freed.Removed(0)
+        : remove(mark, part -> needed.get().contains(part.name()));
+  }
+
+  private boolean usesMore(Ledger.Name name, LedgerMark mark, Set<String> needed)
+      throws ReplicaFault {
+    for (Ledger.Written manifest : store.manifests(name, mark.upload())) {
+      // By now, the manifest of another upload may be in its place.
+      if (needed.isEmpty()
+          || store.named(name, manifest).stream()
+              .anyMatch(
+                  part ->
+                      UploadNames.uploadOfPart(part).equals(mark.upload())
+                          && !needed.contains(part))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Freed remove(LedgerMark mark, Predicate<Part> isNeeded) throws ReplicaFault {
     long removed = 0;
     for (List<Part> page = store.list(mark, "");
         !page.isEmpty();
@@ -166,19 +214,19 @@ final class PartRelease {
       store.remove(mark, garbage);
       removed += garbage.size();
     }
-    return OptionalLong.of(removed);
+    return new Freed.Removed(removed);
   }
 
-  /// Every attempt is needed, unless a manifest is found that matches the ledger's fingerprint.
-  private Predicate<Part> needed(LedgerMark mark, Open ledger) throws ReplicaFault {
+  /// The attempts that a manifest with the ledger's fingerprint names; empty if all must stay.
+  private Optional<Set<String>> needed(LedgerMark mark, Open ledger) throws ReplicaFault {
     if (hasSpareAttempts(count(mark), ledger)) {
       for (Holder holder : ledger.holders()) {
         Set<String> named = store.named(holder.name(), holder.written());
         if (PartList.of(named).equals(ledger.list())) {
-          return part -> named.contains(part.name());
+          return Optional.of(named);
         }
       }
     }
-    return part -> isAttempt(mark, part);
+    return Optional.empty();
   }
 }

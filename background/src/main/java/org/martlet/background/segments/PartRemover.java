@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,12 +21,18 @@ import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.DeviceQueue;
 import org.martlet.background.backend.Workers;
+import org.martlet.background.segments.PartRelease.Freed;
 import org.martlet.background.segments.PartRelease.Verdict;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.recon.ReplicationReport.KeptParts;
 import org.martlet.common.runtime.TimestampSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Removes the parts of multipart uploads soon after an abort, a completion, an overwrite or a
 /// deletion. It goes by the notes of the local devices, and has a [PartRelease] decide.
@@ -40,6 +47,7 @@ import org.martlet.common.runtime.TimestampSource;
 public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   public static final String NAME = "part-remover";
 
+  private static final Logger LOG = LoggerFactory.getLogger(PartRemover.class);
   private static final int PAGE = 500;
   private static final int MAX_NOTES = 5_000;
   private static final int LAST_RANK = 2;
@@ -50,6 +58,7 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   private final Pace pace;
   private final Map<String, Queue> queues = new TreeMap<>();
   private volatile long waiting;
+  private volatile Optional<KeptParts> kept = Optional.empty();
 
   /// Tells the position of a device among the primaries of a record; -1 if it is none.
   interface Ranks {
@@ -97,6 +106,11 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   /// the figures of all nodes can be added. Any thread.
   public long waiting() {
     return waiting;
+  }
+
+  /// Empty unless a manifest has contradicted a ledger since the start. Any thread.
+  public Optional<KeptParts> kept() {
+    return kept;
   }
 
   /// The work for one note.
@@ -193,6 +207,10 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
 
   /// A verdict counts only for the notes that were known before it.
   private void work(LedgerMark mark, List<Job> jobs) {
+    Set<Ledger.Name> names =
+        jobs.stream()
+            .map(job -> job.note.object())
+            .collect(Collectors.toCollection(LinkedHashSet::new));
     Map<Verdict, List<Job>> byVerdict =
         jobs.stream()
             .collect(
@@ -200,7 +218,7 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
     byVerdict.forEach(
         (verdict, same) -> {
           try {
-            Optional<Verdict> next = step(mark, verdict);
+            Optional<Verdict> next = step(mark, verdict, names);
             for (Job job : same) {
               job.verdict = next.orElse(Verdict.NOTHING);
               job.isDone = next.isEmpty();
@@ -216,16 +234,28 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   }
 
   /// @return the verdict for the next step; empty if the work is done
-  private Optional<Verdict> step(LedgerMark mark, Verdict before) throws ReplicaFault {
+  private Optional<Verdict> step(LedgerMark mark, Verdict before, Set<Ledger.Name> names)
+      throws ReplicaFault {
     if (before.fixed().isEmpty()) {
       return Optional.of(release.judge(mark)).filter(next -> !next.equals(Verdict.NOTHING));
     }
-    OptionalLong removed = release.free(mark, before.fixed().get());
-    if (removed.isEmpty()) {
-      return Optional.of(before);
-    }
-    progress().done(removed.getAsLong());
-    return before.awaitsWriter() ? Optional.of(Verdict.NOTHING) : Optional.empty();
+    return switch (release.free(mark, before.fixed().get(), names)) {
+      case Freed.Held held -> Optional.of(before);
+      case Freed.Removed removed -> {
+        progress().done(removed.objects());
+        yield before.awaitsWriter() ? Optional.of(Verdict.NOTHING) : Optional.empty();
+      }
+      case Freed.Contradicted by -> {
+        report(mark, by.object());
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private synchronized void report(LedgerMark mark, ObjectPath object) {
+    String name = PercentCoding.encodePath(object.toString());
+    LOG.warn("{} contradicts the ledger of its upload {}: its parts are kept", name, mark.upload());
+    kept = Optional.of(new KeptParts(kept.map(KeptParts::uploads).orElse(0L) + 1, name));
   }
 
   private void takeDone(Queue queue) {

@@ -21,9 +21,16 @@ interface PartStore {
   ///
   /// @param written the clock of its body or tombstone; zero if no device knows it
   /// @param upload the upload of which a live record is made; empty for none
-  record Shown(Timestamp written, boolean isLive, Optional<String> upload) {}
+  record Shown(Timestamp written, boolean isLive, Optional<String> upload) {
+    boolean isManifestOf(String id) {
+      return isLive && upload.equals(Optional.of(id));
+    }
+  }
 
   Shown show(Ledger.Name name, VersionId version) throws ReplicaFault;
+
+  /// The live manifests of an upload among all versions of a name.
+  List<Ledger.Written> manifests(Ledger.Name name, String upload) throws ReplicaFault;
 
   /// The next objects of an upload, by name; empty after the last.
   ///

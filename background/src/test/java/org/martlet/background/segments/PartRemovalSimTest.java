@@ -85,6 +85,46 @@ class PartRemovalSimTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "true, true"})
+  void aManifestThatItsLedgerLacksKeepsItsParts(boolean isVersion, boolean hasRival) {
+    Story story = new Story(1, 0);
+    LedgerMark mark = story.uploads.getFirst();
+    if (hasRival) {
+      story.completeOnce(mark, true, Death.NEVER);
+    }
+    story.completePastLedger(mark, isVersion);
+
+    for (int device = 0; device < PartsWorld.DEVICES; device++) {
+      story.remove(device, Duration.ofMinutes(6));
+    }
+
+    assertThat(story.partsOf(mark)).containsAll(Story.list(mark, 1));
+    assertThat(story.world.ledgers).containsEntry(mark.upload(), Ledger.Final.ABANDONED);
+    assertThat(story.world.notes).allMatch(Map::isEmpty);
+  }
+
+  @Test
+  void soDoesOneThatIsRenamedBetweenTheTwoSteps() {
+    Story story = new Story(1, 0);
+    PartsWorld world = story.world;
+    LedgerMark mark = story.uploads.getFirst();
+    Key old = story.completePastLedger(mark, false);
+    PartRelease release = new PartRelease(world, world, () -> world.now);
+
+    world.start(
+        () -> {
+          Ledger closed = release.judge(mark).fixed().orElseThrow();
+          world.overrule(mark.upload());
+          world.send(new Key(story.name(1), VersionId.NULL), world.records.get(old));
+          story.delete(old);
+          release.free(mark, closed, Set.of(old.name()));
+        });
+    world.run();
+
+    assertThat(story.partsOf(mark)).containsAll(Story.list(mark, 1));
+  }
+
   /// When the proxy of a completion dies.
   enum Death {
     NEVER,
@@ -217,6 +257,9 @@ class PartRemovalSimTest {
       }
       world.run();
       world.faultEvery = 0;
+      assertThat(world.ledgers)
+          .as("no manifest has had to overrule a ledger")
+          .doesNotContainValue(Ledger.Final.ABANDONED);
     }
 
     /// A process that dies is started again, and knows nothing.
@@ -335,6 +378,18 @@ class PartRemovalSimTest {
           });
       world.run();
       death = Death.NEVER;
+    }
+
+    Key completePastLedger(LedgerMark mark, boolean isVersion) {
+      Timestamp at = world.timestamps.next();
+      Key key = new Key(name(0), isVersion ? new VersionId(at) : VersionId.NULL);
+      world.start(
+          () -> {
+            world.send(key, new State(at, true, null, list(mark, 1)));
+            delete(PartsWorld.recordOf(mark));
+          });
+      world.run();
+      return key;
     }
 
     private void mayDie(Death now) {

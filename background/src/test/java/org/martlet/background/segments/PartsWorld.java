@@ -26,6 +26,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
 
@@ -266,7 +267,17 @@ final class PartsWorld implements Ledgers, PartStore {
         : new Shown(
             state.at,
             state.isLive,
-            Optional.ofNullable(state.parts).map(any -> state.mark.upload()));
+            Optional.ofNullable(state.parts).map(all -> UploadNames.uploadOfPart(all.getFirst())));
+  }
+
+  @Override
+  public List<Ledger.Written> manifests(Name name, String upload) throws ReplicaFault {
+    request();
+    return records.entrySet().stream()
+        .filter(it -> it.getKey().name.equals(name) && it.getValue().parts != null)
+        .filter(it -> it.getValue().parts.getFirst().startsWith(upload))
+        .map(it -> new Ledger.Written(it.getValue().at, !it.getKey().version.isNull()))
+        .toList();
   }
 
   @Override
@@ -307,7 +318,14 @@ final class PartsWorld implements Ledgers, PartStore {
   }
 
   static Key recordOf(LedgerMark mark) {
-    ObjectPath path = ObjectPath.object(PARTS.account(), "c~uploads", mark.upload());
+    ObjectPath path =
+        ObjectPath.object(
+            PARTS.account(), "c~uploads", "o0" + UploadNames.END_OF_KEY + mark.upload());
     return new Key(new Name(path, 0), VersionId.NULL);
+  }
+
+  @Override
+  public void overrule(String upload) throws Refusal {
+    change(new LedgerMark(upload, 0, PARTS), Ledger::overruled);
   }
 }

@@ -171,7 +171,8 @@ class OneCauseTest {
             List.of(),
             pending,
             remedies,
-            Optional.empty());
+            Optional.empty(),
+            Map.of());
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

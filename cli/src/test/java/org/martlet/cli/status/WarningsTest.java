@@ -148,7 +148,8 @@ final class WarningsTest {
                       List.of(),
                       List.of(),
                       Remedies.BY_HAND,
-                      Optional.empty()),
+                      Optional.empty(),
+                      Map.of()),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

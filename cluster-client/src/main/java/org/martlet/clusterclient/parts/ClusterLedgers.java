@@ -66,13 +66,19 @@ public final class ClusterLedgers implements Ledgers {
   }
 
   /// Before `martlet finalize`, a release that ignores ledgers may still run, or return.
+  private boolean isPossible(LedgerObject ledger) throws InterruptedException {
+    if (!isFinalized && cluster.formats().isOnMost(place(ledger), DeviceIdentity.LEDGER_FORMAT)) {
+      isFinalized = true;
+    }
+    return isFinalized;
+  }
+
   @Override
   public boolean create(LedgerMark mark, Ledger.Name upload) throws InterruptedException {
-    LedgerObject ledger = object(mark);
-    if (!isFinalized && !cluster.formats().isOnMost(place(ledger), DeviceIdentity.LEDGER_FORMAT)) {
+    LedgerObject ledger = object(mark.upload(), mark.policy());
+    if (!isPossible(ledger)) {
       return false;
     }
-    isFinalized = true;
     try {
       UnaryOperator<Ledger> creation = old -> old == Ledger.Final.UNKNOWN ? Ledger.of(upload) : old;
       return change(ledger, creation, ATTEMPTS_TO_CREATE) instanceof Ledger.Open;
@@ -83,7 +89,10 @@ public final class ClusterLedgers implements Ledgers {
 
   @Override
   public Ledger look(LedgerMark mark) throws InterruptedException, Refusal {
-    Ledger.Name name = new Ledger.Name(LedgerMark.ledgerOf(mark.upload()), mark.policy());
+    return look(new Ledger.Name(LedgerMark.ledgerOf(mark.upload()), mark.policy()));
+  }
+
+  private Ledger look(Ledger.Name name) throws InterruptedException, Refusal {
     ObjectHead head = heads.read(name, VersionId.NULL, timestamps.next());
     return ledger(head.isLive(), head.data(), head.attributes());
   }
@@ -101,7 +110,7 @@ public final class ClusterLedgers implements Ledgers {
     if (!cluster.policies().contains(mark.policy())) {
       throw new Refusal(Refusal.Reason.UNAVAILABLE);
     }
-    return change(object(mark), change, ATTEMPTS);
+    return change(object(mark.upload(), mark.policy()), change, ATTEMPTS);
   }
 
   private Ledger change(LedgerObject ledger, UnaryOperator<Ledger> change, int attempts)
@@ -120,6 +129,19 @@ public final class ClusterLedgers implements Ledgers {
       pause.after(attempt);
     }
     throw new Refusal(Refusal.Reason.UNAVAILABLE);
+  }
+
+  @Override
+  public void overrule(String upload) throws InterruptedException, Refusal {
+    for (int policy : cluster.policies()) {
+      LedgerObject ledger = object(upload, policy);
+      Ledger seen =
+          isPossible(ledger) ? look(new Ledger.Name(ledger.path, policy)) : Ledger.Final.UNKNOWN;
+      if (seen != Ledger.Final.UNKNOWN) {
+        change(ledger, Ledger::overruled, ATTEMPTS);
+        return;
+      }
+    }
   }
 
   private static Ledger fitted(Ledger ledger) {
@@ -144,9 +166,9 @@ public final class ClusterLedgers implements Ledgers {
     return cluster.place(ledger.path, ledger.policy);
   }
 
-  private LedgerObject object(LedgerMark mark) {
+  private LedgerObject object(String upload, int policy) {
     long offset = LockableVersion.offset(random.nextInt(), false);
-    return new LedgerObject(LedgerMark.ledgerOf(mark.upload()), mark.policy(), offset, ids.next());
+    return new LedgerObject(LedgerMark.ledgerOf(upload), policy, offset, ids.next());
   }
 
   /// The object of a ledger, for one change.

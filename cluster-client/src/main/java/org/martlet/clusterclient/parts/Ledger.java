@@ -8,8 +8,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
 
-/// All that may refer to the parts of one upload. Each change can be repeated, and none leads out
-/// of [Final#CLOSED] or [Final#ABANDONED].
+/// All that may refer to the parts of one upload. Each change can be repeated. None leads out of
+/// [Final#ABANDONED], and only [#overruled] out of [Final#CLOSED].
 public sealed interface Ledger {
   /// A ledger that names nobody.
   enum Final implements Ledger {
@@ -89,5 +89,10 @@ public sealed interface Ledger {
   /// Leaves the parts to the scan.
   default Ledger abandoning() {
     return this == Final.CLOSED ? this : Final.ABANDONED;
+  }
+
+  /// The same if it is closed, too. Only a manifest that never entered justifies that.
+  default Ledger overruled() {
+    return this == Final.UNKNOWN ? this : Final.ABANDONED;
   }
 }

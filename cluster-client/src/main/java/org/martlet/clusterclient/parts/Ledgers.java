@@ -23,4 +23,8 @@ public interface Ledgers {
   /// @param change may be called several times, also with its own result
   /// @return the result, from which every later change begins
   Ledger change(LedgerMark mark, UnaryOperator<Ledger> change) throws InterruptedException, Refusal;
+
+  /// Leaves the parts of a manifest without a mark to the scan, whichever policy has the ledger.
+  /// Mostly such an upload has none, and nothing is written.
+  void overrule(String upload) throws InterruptedException, Refusal;
 }

@@ -2,11 +2,13 @@ package org.martlet.common.recon;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -30,7 +32,8 @@ public record ReplicationReport(
     @OrEmpty List<Fragments> fragments,
     List<RepairStatus> repairs,
     List<Service> services,
-    @OrEmpty long waitingPartBytes) {
+    @OrEmpty long waitingPartBytes,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<KeptParts> keptParts) {
   public static final String PATH = "/recon/martlet/replication";
 
   /// Asks for a report whose lists are empty. Older releases ignore the query, and send all.
@@ -58,7 +61,7 @@ public record ReplicationReport(
     }
     kept.addAll(oldest.values());
     return new ReplicationReport(
-        paused, rings, kept, fragments, repairs, services, waitingPartBytes);
+        paused, rings, kept, fragments, repairs, services, waitingPartBytes, keptParts);
   }
 
   /// A server that does not know a ring has done nothing by it.
@@ -203,4 +206,10 @@ public record ReplicationReport(
       boolean running,
       @Nullable Instant lastPass,
       @Nullable String lastError) {}
+
+  /// Parts that objects use although their ledgers had given them up.
+  ///
+  /// @param uploads how many were found since the start
+  /// @param last the path of the last such object, percent-encoded
+  public record KeptParts(long uploads, String last) {}
 }

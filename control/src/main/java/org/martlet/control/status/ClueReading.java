@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.recon.OutboxReport;
 import org.martlet.common.recon.ReplicationReport;
@@ -39,7 +40,16 @@ record ClueReading(Survey survey, Cluster cluster) {
         SharedFileSystems.of(devices, survey.objectServerRings()),
         layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
         layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND,
-        oldestImport);
+        oldestImport,
+        keptParts());
+  }
+
+  private Map<String, ReplicationReport.KeptParts> keptParts() {
+    Map<String, ReplicationReport.KeptParts> found = new TreeMap<>();
+    for (Endpoint server : survey.firsts()) {
+      survey.replication(server).keptParts().ifPresent(kept -> found.put(server.toString(), kept));
+    }
+    return found;
   }
 
   private List<Clues.Silence> silences() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.recon.NodeReport;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
@@ -18,6 +19,7 @@ import org.martlet.storageservice.keystore.KeyWatch;
 /// @param together the devices of each file system that has several replicas of one object
 /// @param pending the changes that wait for `martlet cluster apply`
 /// @param oldestImport of those that are open
+/// @param keptParts by the address of a process
 public record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
@@ -28,7 +30,8 @@ public record Clues(
     List<List<ClusterStatus.Device>> together,
     List<String> pending,
     Remedies remedies,
-    Optional<Hold> oldestImport) {
+    Optional<Hold> oldestImport,
+    Map<String, ReplicationReport.KeptParts> keptParts) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -39,6 +39,7 @@ public enum Problem {
   OBJECTS_DAMAGED,
   OBJECTS_LOST,
   QUARANTINE,
+  LEDGER_CONTRADICTED,
 
   // Listings
   LISTINGS_OPENING,

@@ -298,7 +298,7 @@ public final class Survey {
         .orElse(List.of());
   }
 
-  private ReplicationReport replication(Endpoint server) {
+  ReplicationReport replication(Endpoint server) {
     return report(server, replicationPage, ReplicationReport.class)
         .orElseGet(() -> Lenient.nothing(ReplicationReport.class));
   }
@@ -329,7 +329,7 @@ public final class Survey {
   }
 
   /// The first addresses of all processes that answer.
-  private Set<Endpoint> firsts() {
+  Set<Endpoint> firsts() {
     return new LinkedHashSet<>(processes.values());
   }
 

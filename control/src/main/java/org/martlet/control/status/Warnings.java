@@ -34,6 +34,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
         .ifPresent(hold -> JobWarnings.findLongImport(hold, health.importWarning(), now, found));
     new MirrorWarnings(health.mirrorWarning(), now, found).find(status.mirrors());
     lostObjects(found);
+    keptParts(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
     if (!found.isHindered()) {
@@ -79,6 +80,23 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                     + " If there is none, store them again from a backup. Then a restart of the server clears this"));
       }
     }
+  }
+
+  /// A note: these objects are safe, and a warning would hold up a rolling upgrade.
+  private void keptParts(Findings found) {
+    clues
+        .keptParts()
+        .forEach(
+            (node, kept) ->
+                found.add(
+                    Problem.LEDGER_CONTRADICTED,
+                    Level.NOTE,
+                    node + " part-remover",
+                    "objects use parts that their ledgers had given up, so these are kept: %s found, the last is %s"
+                        .formatted(Words.count(kept.uploads()), kept.last()),
+                    Remedy.of(
+                        "the server's log names all. If an earlier release has imported them, others may have lost their bytes:"
+                            + " repeat martlet import run while the source exists. A restart of the server clears this")));
   }
 
   private void services(Findings found) {

@@ -191,7 +191,8 @@ final class ErasureStatusTest {
             List.of(),
             List.of(),
             Remedies.BY_HAND,
-            Optional.empty());
+            Optional.empty(),
+            Map.of());
     assertThat(problems(read()))
         .singleElement()
         .asString()

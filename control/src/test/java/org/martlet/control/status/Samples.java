@@ -21,7 +21,8 @@ public final class Samples {
           List.of(),
           List.of(),
           Remedies.BY_HAND,
-          Optional.empty());
+          Optional.empty(),
+          Map.of());
 
   private Samples() {}
 

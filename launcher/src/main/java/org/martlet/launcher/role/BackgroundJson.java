@@ -32,12 +32,20 @@ final class BackgroundJson {
         used.stream().map(BackgroundJson::fragments).toList(),
         status.repairs(),
         service.serviceStatus().stream().map(BackgroundJson::service).toList(),
-        service.waitingPartBytes());
+        service.waitingPartBytes(),
+        service.keptParts());
   }
 
   static ReplicationReport ofRings(BackgroundService service) {
     return new ReplicationReport(
-        service.status().paused(), rings(service), List.of(), List.of(), List.of(), List.of(), 0);
+        service.status().paused(),
+        rings(service),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        0,
+        Optional.empty());
   }
 
   private static Map<String, ReplicationReport.RingState> rings(BackgroundService service) {

@@ -54,6 +54,7 @@ import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
@@ -514,6 +515,10 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   /// The state of all services except replication.
   List<ServiceStatus> serviceStatus() {
     return services.status();
+  }
+
+  Optional<ReplicationReport.KeptParts> keptParts() {
+    return services.find(PartRemover.class).flatMap(PartRemover::kept);
   }
 
   /// See [PartRemover#waiting].

@@ -42,12 +42,7 @@ class ManifestClocksIT extends LayersCase {
   @ParameterizedTest
   @CsvSource({"10, false", "150000, false", "150000, true"})
   void theLedgerNeedsNoWordAfterAManifestIsSent(int size, boolean isConditional) throws Exception {
-    Ledgers ledgers =
-        new ClusterLedgers(
-            cluster,
-            new TimestampSource(InstantSource.system()),
-            new SecureRandom(),
-            new Backoff());
+    Ledgers ledgers = ledgers();
     String id = UUID.randomUUID().toString().replace("-", "");
     LedgerMark mark = new LedgerMark(id, 0, ObjectPath.container(".uploads_a", "c~parts-0"));
     assertThat(ledgers.create(mark, new Ledger.Name(ObjectPath.object("a", "c", id), 0))).isTrue();
@@ -87,5 +82,27 @@ class ManifestClocksIT extends LayersCase {
         heap,
         world,
         coding());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"open, ABANDONED", "closed, ABANDONED", "none, UNKNOWN"})
+  void noLedgerDecidesAfterAManifestWithoutAMark(String before, Ledger.Final after)
+      throws Exception {
+    Ledgers ledgers = ledgers();
+    String id = UUID.randomUUID().toString().replace("-", "");
+    LedgerMark mark = new LedgerMark(id, 0, ObjectPath.container(".uploads_a", "c~parts-0"));
+    if (!before.equals("none")) {
+      ledgers.create(mark, new Ledger.Name(ObjectPath.object("a", "c", id), 0));
+      ledgers.change(mark, ledger -> ledger.without(List.of(), before.equals("closed")));
+    }
+
+    write(object(Attributes.UPLOAD_ID, id), Body.of(content(10)));
+
+    assertThat(ledgers.look(mark)).isEqualTo(after);
+  }
+
+  private Ledgers ledgers() {
+    return new ClusterLedgers(
+        cluster, new TimestampSource(InstantSource.system()), new SecureRandom(), new Backoff());
   }
 }

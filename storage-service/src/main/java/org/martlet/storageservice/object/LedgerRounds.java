@@ -58,9 +58,21 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
     }
     try (PartHolds.Hold hold = holds.hold(upload)) {
       Optional<LedgerMark> mark = LedgerMark.in(put.attributes());
-      return mark.isPresent()
-          ? manifest(mark.get(), target, put, condition, delivery)
-          : below.run(target, put, condition, delivery);
+      if (mark.isPresent()) {
+        return manifest(mark.get(), target, put, condition, delivery);
+      }
+      overrule(upload, target);
+      return below.run(target, put, condition, delivery);
+    }
+  }
+
+  /// No device will note the end of a manifest without a mark, so no ledger may decide about its
+  /// parts. An upload that began without a ledger must not need a majority for one now.
+  private void overrule(String upload, ObjectTarget target) throws InterruptedException {
+    try {
+      ledgers.overrule(upload);
+    } catch (Refusal unavailable) {
+      LOG.warn("no majority tells whether the upload of {} has a ledger", target.path());
     }
   }
 
