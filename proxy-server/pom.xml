@@ -53,11 +53,6 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
-      <!-- XXH64 and XXH3, as streams: checksums of the S3 API. -->
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-    </dependency>
-    <dependency>
       <!-- BLAKE2b, for the Argon2id of mc admin's messages. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>

@@ -41,6 +41,11 @@
       <artifactId>guava</artifactId>
     </dependency>
     <dependency>
+      <!-- XXH64 and XXH3, as streams: checksums of the S3 API. -->
+      <groupId>com.dynatrace.hash4j</groupId>
+      <artifactId>hash4j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>

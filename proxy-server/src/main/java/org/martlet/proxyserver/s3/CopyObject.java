@@ -9,8 +9,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.S3Dates;
-import org.martlet.proxyserver.s3.body.Checksum;
-import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
+import org.martlet.proxyserver.s3.body.AskedChecksums;
 import org.martlet.proxyserver.s3.body.UploadBody;
 import org.martlet.proxyserver.s3.encryption.CustomerKeyHeaders;
 import org.martlet.proxyserver.s3.encryption.EncryptionHeaders;
@@ -22,6 +21,8 @@ import org.martlet.proxyserver.s3.tags.TagRules;
 import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectCopy;
@@ -93,7 +94,7 @@ final class CopyObject {
             && from.version().isEmpty()
             && !replaces
             && !given.contains(Attributes.DELETE_AT);
-    Optional<ChecksumAlgorithm> algorithm = ChecksumAlgorithm.wantedIn(request.headers());
+    Optional<ChecksumAlgorithm> algorithm = AskedChecksums.algorithm(request.headers());
     try (ObjectCopy copy =
         from.open(objects, request.caller(), conditions(request), Optional.empty())) {
       if (keepsAllElse && mayBeMoveOfS3cmd(request, copy.source())) {

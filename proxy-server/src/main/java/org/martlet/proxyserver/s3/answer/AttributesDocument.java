@@ -6,12 +6,12 @@ import java.util.TreeSet;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.MarkedEtags;
+import org.martlet.storageservice.checksum.Checksum;
 import org.martlet.storageservice.large.StaticLargeObjects;
 
 /// The answer to GetObjectAttributes, which has only what the request names.

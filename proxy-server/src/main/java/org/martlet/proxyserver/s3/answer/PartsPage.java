@@ -3,9 +3,9 @@ package org.martlet.proxyserver.s3.answer;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.storageservice.checksum.Checksum;
 import org.martlet.storageservice.large.StaticLargeObjects;
 
 /// The parts of an object that GetObjectAttributes lists at once.

@@ -11,6 +11,7 @@ import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.BodyForm;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
 
 /// The checksums of the content that a request's headers announce, besides its signature.
 ///
@@ -62,7 +63,7 @@ record Announced(
   }
 
   private static byte[] value(Headers headers, String name) {
-    return algorithm(name).decode(headers.getOr(name, ""));
+    return AskedChecksums.decode(algorithm(name), headers.getOr(name, ""));
   }
 
   /// The names of the trailers that the client announces. The signature is left out: it need not be

@@ -12,6 +12,8 @@ import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.ChunkSignatures;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.Hasher;
 
 /// Decodes `aws-chunked`: finds the content among the frames, and checks them and their signatures.
 ///

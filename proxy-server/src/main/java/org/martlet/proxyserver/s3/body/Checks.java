@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.Hasher;
 
 /// Computes each checksum of the content once, and compares it with the client's.
 final class Checks {
@@ -112,7 +115,7 @@ final class Checks {
           ErrorCode.MALFORMED_TRAILER,
           "The trailer " + algorithm.header() + " was announced and did not come.");
     }
-    return algorithm.decode(text);
+    return AskedChecksums.decode(algorithm, text);
   }
 
   private static void compare(ChecksumAlgorithm algorithm, byte[] said, byte[] computed) {

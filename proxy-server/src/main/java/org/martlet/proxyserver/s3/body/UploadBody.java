@@ -18,6 +18,8 @@ import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.ChunkSignatures;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
 
 /// The content of an upload without the frames around it.
 ///

@@ -10,9 +10,6 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.martlet.common.http.Conditions;
-import org.martlet.proxyserver.s3.body.Checksum;
-import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
-import org.martlet.proxyserver.s3.body.ChecksumType;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
@@ -22,6 +19,9 @@ import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.storageservice.UploadedPart;
 import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.ChecksumType;
 
 /// The list of parts that completes an upload.
 ///

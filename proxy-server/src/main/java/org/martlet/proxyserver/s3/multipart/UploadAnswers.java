@@ -6,8 +6,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.proxyserver.s3.body.Checksum;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.storageservice.checksum.Checksum;
 
 /// Elements that several answers share.
 final class UploadAnswers {

@@ -7,22 +7,23 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.s3.body.Checksum;
-import org.martlet.proxyserver.s3.body.ChecksumAlgorithm;
-import org.martlet.proxyserver.s3.body.ChecksumOfParts;
-import org.martlet.proxyserver.s3.body.ChecksumType;
+import org.martlet.proxyserver.s3.body.AskedChecksums;
 import org.martlet.proxyserver.s3.body.UploadBody;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.storageservice.UploadedPart;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.ChecksumOfParts;
+import org.martlet.storageservice.checksum.ChecksumType;
 
 /// The checksum of an upload, chosen when it begins: each part has one by that algorithm, and the
 /// checksum of the whole is made of theirs.
 ///
 /// @param isDefault whether the client named no algorithm
 record UploadChecksum(ChecksumAlgorithm algorithm, ChecksumType type, boolean isDefault) {
-  private static final String ALGORITHM = ChecksumAlgorithm.WANTED;
+  private static final String ALGORITHM = AskedChecksums.ALGORITHM;
   private static final String TYPE = "x-amz-checksum-type";
 
   /// Stands for a missing value.
@@ -42,7 +43,7 @@ record UploadChecksum(ChecksumAlgorithm algorithm, ChecksumType type, boolean is
   /// The checksum that the client asks for when it begins an upload; otherwise Amazon's default.
   static UploadChecksum asked(Headers headers) {
     ChecksumAlgorithm algorithm =
-        ChecksumAlgorithm.wantedIn(headers).orElse(ChecksumAlgorithm.CRC64NVME);
+        AskedChecksums.algorithm(headers).orElse(ChecksumAlgorithm.CRC64NVME);
     ChecksumType type = type(headers).orElse(algorithm.usualType());
     if (!algorithm.allows(type)) {
       throw new S3Exception(
@@ -137,7 +138,7 @@ record UploadChecksum(ChecksumAlgorithm algorithm, ChecksumType type, boolean is
         continue;
       }
       // Refuses what is no checksum. A composite one may end with the number of its parts.
-      known.decode(expected.split("-", 2)[0]);
+      AskedChecksums.decode(known, expected.split("-", 2)[0]);
       if (isDefault && UNCHECKED.contains(known)) {
         continue;
       }

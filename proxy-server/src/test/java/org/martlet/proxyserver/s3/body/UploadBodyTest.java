@@ -23,6 +23,10 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.sign.BodyForm;
 import org.martlet.proxyserver.s3.sign.ChunkSignatures;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.ChecksumType;
+import org.martlet.storageservice.checksum.Hasher;
 
 class UploadBodyTest {
   private static final String CRC32 = "x-amz-checksum-crc32";

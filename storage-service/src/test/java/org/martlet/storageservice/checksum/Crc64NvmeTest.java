@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,10 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -44,7 +45,7 @@ class ChecksumsTest {
         + "2192992a274fc1a836ba3c23a3feebbd454d4423643ce80e2a9ac94fa54ca49f"
   })
   void computesThePublishedValues(ChecksumAlgorithm algorithm, String content, String expected) {
-    byte[] value = hash(algorithm, ExampleSigner.latin1(content));
+    byte[] value = hash(algorithm, content.getBytes(StandardCharsets.ISO_8859_1));
 
     assertThat(HexFormat.of().formatHex(value)).isEqualTo(expected);
     assertThat(value).hasSize(algorithm.bytes());

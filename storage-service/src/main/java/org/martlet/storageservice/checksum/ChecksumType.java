@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import java.util.Base64;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.martlet.common.protocol.Attributes;
 public record Checksum(ChecksumAlgorithm algorithm, ChecksumType type, String value) {
 
   /// The checksum of whole content.
-  static Checksum of(ChecksumAlgorithm algorithm, byte[] value) {
+  public static Checksum of(ChecksumAlgorithm algorithm, byte[] value) {
     String text = Base64.getEncoder().encodeToString(value);
     return new Checksum(algorithm, ChecksumType.FULL_OBJECT, text);
   }

@@ -1,4 +1,4 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import com.dynatrace.hash4j.hashing.ByteAccess;
 import com.dynatrace.hash4j.hashing.HashStream128;
@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 /// Computes one checksum of a stream of content.
 ///
 /// - Threads: one at a time.
-interface Hasher {
+public interface Hasher {
   /// Takes all that remains in the buffer.
   void update(ByteBuffer bytes);
 

@@ -1,12 +1,9 @@
-package org.martlet.proxyserver.s3.body;
+package org.martlet.storageservice.checksum;
 
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
-import org.martlet.common.http.Headers;
-import org.martlet.proxyserver.s3.error.ErrorCode;
-import org.martlet.proxyserver.s3.error.S3Exception;
 
 /// How a checksum is computed. The names are the API's.
 public enum ChecksumAlgorithm {
@@ -22,9 +19,6 @@ public enum ChecksumAlgorithm {
   XXHASH3(8),
   XXHASH128(16);
 
-  /// The header that asks for a checksum of what the cluster itself puts together or copies.
-  public static final String WANTED = "x-amz-checksum-algorithm";
-
   private final int bytes;
 
   ChecksumAlgorithm(int bytes) {
@@ -36,20 +30,8 @@ public enum ChecksumAlgorithm {
     return bytes;
   }
 
-  /// Decodes the value in a header or trailer.
-  ///
-  /// @throws S3Exception `InvalidRequest` if no checksum by this algorithm is written so
-  public byte[] decode(String text) {
-    return parse(text)
-        .orElseThrow(
-            () ->
-                new S3Exception(
-                    ErrorCode.INVALID_REQUEST,
-                    "The value of %s is not base64 of %d bytes.".formatted(header(), bytes)));
-  }
-
   /// Accepts only the one way to write a value: Java's decoder ignores the bits that pad it.
-  Optional<byte[]> parse(String text) {
+  public Optional<byte[]> parse(String text) {
     String base64 = text.strip();
     try {
       return Optional.of(Base64.getDecoder().decode(base64))
@@ -82,23 +64,6 @@ public enum ChecksumAlgorithm {
   /// The element with the value in documents, e.g. `ChecksumCRC32`.
   public String element() {
     return "Checksum" + name();
-  }
-
-  /// The algorithm that a request asks for.
-  ///
-  /// @throws S3Exception `InvalidRequest` if there is no such algorithm
-  public static Optional<ChecksumAlgorithm> wantedIn(Headers request) {
-    return Optional.ofNullable(request.get(WANTED)).map(ChecksumAlgorithm::known);
-  }
-
-  private static ChecksumAlgorithm known(String text) {
-    return named(text)
-        .orElseThrow(
-            () ->
-                new S3Exception(
-                        ErrorCode.INVALID_REQUEST, "Value for " + WANTED + " header is invalid.")
-                    .with("ArgumentName", WANTED)
-                    .with("ArgumentValue", text));
   }
 
   /// @param text as clients write it, in any case
