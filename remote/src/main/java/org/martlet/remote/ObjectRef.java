@@ -6,7 +6,21 @@ import java.util.Optional;
 ///
 /// @param id empty for the current version
 /// @param etag without quotes; an object with another one is [SourceFault.Kind#CHANGED]
-public record ObjectRef(String bucket, String name, Optional<String> id, Optional<String> etag) {
+/// @param followed whether to send a client's plain request, which follows Swift's manifests and
+///     symlinks
+public record ObjectRef(
+    String bucket, String name, Optional<String> id, Optional<String> etag, boolean followed) {
+  public ObjectRef(String bucket, String name, Optional<String> id, Optional<String> etag) {
+    this(bucket, name, id, etag, false);
+  }
+
+  /// What a client gets of the same version.
+  ///
+  /// @param ofContent the ETag that this must have
+  public ObjectRef following(Optional<String> ofContent) {
+    return new ObjectRef(bucket, name, id, ofContent, true);
+  }
+
   public static ObjectRef current(String bucket, String name) {
     return new ObjectRef(bucket, name, Optional.empty(), Optional.empty());
   }

@@ -68,10 +68,10 @@ public interface Source {
         own, List.of(), page.next().filter(next -> own.size() == page.versions().size()));
   }
 
-  /// Describes a version, by one request. Swift's manifests and symlinks are not followed.
+  /// Describes a version, mostly by one request.
   SourceVersion describe(ObjectRef object) throws SourceFault;
 
-  /// Describes a version and opens its body, by one request.
+  /// Describes a version and opens its body, in the same way.
   ///
   /// @param range within the body; empty for all of it
   Download open(ObjectRef object, Optional<ByteRange> range) throws SourceFault;
@@ -92,6 +92,9 @@ public interface Source {
   /// The parts of a multipart upload in order, whose sizes add up to the version's. Empty, without
   /// a request, for other objects; and empty if the source does not tell the sizes.
   List<SourcePart> parts(SourceVersion version) throws SourceFault;
+
+  /// Whether it makes the ETag of an encrypted upload from sealed ones, as MinIO does.
+  boolean sealsEtagsOfParts();
 
   /// The ZIP archive of one of MinIO's exports, without the remote's own secret; empty if the
   /// source is no MinIO.

@@ -13,7 +13,8 @@ import org.martlet.common.model.Timestamp;
 /// @param id [ListedVersion#NULL] without versioning
 /// @param modified whole seconds in S3, whose listings can be more exact
 /// @param etag without quotes
-/// @param size of the whole body, also if a range was asked for
+/// @param size of the whole body, also if a range was asked for; -1 if a dynamic large object was
+///     followed, and has too many segments to tell
 /// @param headers `content-type`, `cache-control` and their like, by their names in lower case
 /// @param metadata the user's, by names in lower case, without the API's prefix
 public record SourceVersion(
@@ -29,7 +30,12 @@ public record SourceVersion(
 
   /// Exactly this version: reading it fails if it has been overwritten.
   public ObjectRef ref() {
-    return new ObjectRef(bucket, name, Optional.of(id), Optional.of(etag));
+    return new ObjectRef(bucket, name, Optional.of(id), Optional.of(etag), isJoined());
+  }
+
+  /// See [Joined].
+  public boolean isJoined() {
+    return details instanceof Swift swift && swift.form instanceof Joined;
   }
 
   /// What only one of the APIs has.
@@ -75,6 +81,10 @@ public record SourceVersion(
   /// `?multipart-manifest=get` sends it: JSON with `name`, `hash`, `bytes`, `range`, `sub_slo` or
   /// `data`.
   public record StaticManifest() implements Form {}
+
+  /// The content of a static large object, whose ETag is no MD5. It stands in for a manifest that
+  /// the source does not show.
+  public record Joined() implements Form {}
 
   /// A dynamic large object. Body, size and ETag are the manifest's own.
   ///

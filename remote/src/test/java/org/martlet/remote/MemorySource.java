@@ -32,6 +32,7 @@ public final class MemorySource implements Source {
   public final Map<MinioExport, byte[]> exports = new ConcurrentHashMap<>();
   /// Counts listings, descriptions and downloads.
   public final AtomicInteger requests = new AtomicInteger();
+  public volatile boolean isMinio;
   public volatile Hook beforeRequest = () -> {};
 
   /// May block, or fail.
@@ -64,6 +65,9 @@ public final class MemorySource implements Source {
     public Optional<SourceAcl> acl = Optional.empty();
     public List<SourcePart> parts = List.of();
     public boolean unreadable;
+
+    /// What a plain request gets in place of a manifest or a symlink; null for 404.
+    public Stored followed = this;
 
     /// Whether it is listed, but reads find nothing.
     public boolean unserved;
@@ -294,6 +298,11 @@ public final class MemorySource implements Source {
   }
 
   @Override
+  public boolean sealsEtagsOfParts() {
+    return isMinio;
+  }
+
+  @Override
   public Optional<byte[]> export(MinioExport export) {
     return Optional.ofNullable(exports.get(export));
   }
@@ -315,6 +324,7 @@ public final class MemorySource implements Source {
             .filter(stored -> object.id().map(stored.id::equals).orElse(true))
             .findFirst()
             .filter(stored -> stored.body != null)
+            .map(stored -> object.followed() ? stored.followed : stored)
             .orElseThrow(() -> new SourceFault(Kind.NO_SUCH_KEY, "no object " + object.name()));
     if (found.unreadable) {
       throw new SourceFault(Kind.UNREADABLE, object.name() + " needs its client's key");

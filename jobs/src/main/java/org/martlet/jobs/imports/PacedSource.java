@@ -112,6 +112,11 @@ record PacedSource(Source source, Throttle throttle) implements Source {
   }
 
   @Override
+  public boolean sealsEtagsOfParts() {
+    return source.sealsEtagsOfParts();
+  }
+
+  @Override
   public Optional<byte[]> export(MinioExport export) throws SourceFault {
     return source.export(export);
   }

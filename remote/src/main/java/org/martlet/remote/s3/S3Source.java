@@ -351,6 +351,11 @@ public final class S3Source implements Source {
   }
 
   @Override
+  public boolean sealsEtagsOfParts() {
+    return kind == RemoteKind.MINIO;
+  }
+
+  @Override
   public Optional<byte[]> export(MinioExport export) throws SourceFault {
     if (kind != RemoteKind.MINIO) {
       return Optional.empty();

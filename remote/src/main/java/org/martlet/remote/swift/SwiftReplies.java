@@ -114,23 +114,43 @@ final class SwiftReplies {
 
   static SourceVersion version(Reply reply, ObjectRef object, Optional<ByteRange> range) {
     Timestamp timestamp = Timestamp.parse(reply.required("X-Timestamp"));
+    boolean isEndless =
+        object.followed()
+            && reply.header("X-Object-Manifest").isPresent()
+            && (reply.header("Content-Length").isEmpty() || reply.header("ETag").isEmpty());
     return new SourceVersion(
         object.bucket(),
         object.name(),
-        reply.header("X-Object-Version-Id").orElse(ListedVersion.NULL),
+        // A symlink that is followed shows the id of its target.
+        object
+            .id()
+            .filter(id -> object.followed())
+            .or(() -> reply.header("X-Object-Version-Id"))
+            .orElse(ListedVersion.NULL),
         timestamp.toInstant(),
-        Reply.unquoted(reply.required("ETag")),
-        reply.size(range),
+        isEndless ? "" : Reply.unquoted(reply.required("ETag")),
+        isEndless ? -1 : reply.size(range),
         reply.contentHeaders(),
         reply.withPrefix("x-object-meta-"),
         new SourceVersion.Swift(
             timestamp,
             reply.header("X-Delete-At").map(at -> Instant.ofEpochSecond(Reply.count(at))),
-            form(reply)));
+            object.followed() && isStaticManifest(reply)
+                ? new SourceVersion.Joined()
+                : form(reply)));
   }
 
   static boolean isStaticManifest(Reply reply) {
     return reply.header("X-Static-Large-Object").filter("true"::equalsIgnoreCase).isPresent();
+  }
+
+  /// Asked for a static manifest, Ceph sends an empty object; after a POST, no header tells it from
+  /// a true one. For a multipart object, Martlet sends `[]`.
+  static boolean mayHideContent(Reply stored) {
+    String length = stored.header("Content-Length").orElse("");
+    return isStaticManifest(stored)
+        ? length.matches("[02]")
+        : length.equals("0") && form(stored) instanceof SourceVersion.Plain;
   }
 
   private static SourceVersion.Form form(Reply reply) {

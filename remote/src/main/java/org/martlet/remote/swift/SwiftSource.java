@@ -243,6 +243,9 @@ public final class SwiftSource implements Source {
     if (!VERSION_ID.matcher(object.id().orElse(ListedVersion.NULL)).matches()) {
       throw new SourceFault(Kind.NO_SUCH_KEY, "Swift has no version ids of this form");
     }
+    if (object.followed()) {
+      return download(send(read, object, Query.NONE, range), object, range);
+    }
     if (range.isPresent() && object.id().isEmpty()) {
       return read(read, describe(object).ref(), range);
     }
@@ -257,12 +260,26 @@ public final class SwiftSource implements Source {
           read, new ObjectRef(object.bucket(), object.name(), current, object.etag()), range);
     }
     try {
-      if (SwiftReplies.isStaticManifest(reply)) {
+      boolean mayHide = range.isEmpty() && reply.parse(SwiftReplies::mayHideContent);
+      if (mayHide || SwiftReplies.isStaticManifest(reply)) {
+        Reply plain = send(Read.HEAD, object, Query.NONE, Optional.empty());
+        if (mayHide && SwiftReplies.isStaticManifest(plain)) {
+          reply.body().close();
+          return read(read, object.following(Optional.empty()), range);
+        }
         // Swift sends a manifest as JSON, which hides the object's own type.
-        send(Read.HEAD, object, Query.NONE, Optional.empty())
-            .header("Content-Type")
-            .ifPresent(type -> reply.headers().set("Content-Type", type));
+        plain.header("Content-Type").ifPresent(type -> reply.headers().set("Content-Type", type));
       }
+    } catch (SourceFault e) {
+      reply.body().close();
+      throw e;
+    }
+    return download(reply, object, range);
+  }
+
+  private Download download(Reply reply, ObjectRef object, Optional<ByteRange> range)
+      throws SourceFault {
+    try {
       Optional<String> version = object.id().filter(id -> !id.equals(ListedVersion.NULL));
       if (version.isPresent()) {
         expiryOfName(object, version.get()).ifPresent(end -> reply.headers().set(DELETE_AT, end));
@@ -325,6 +342,11 @@ public final class SwiftSource implements Source {
   @Override
   public List<SourcePart> parts(SourceVersion version) {
     return List.of();
+  }
+
+  @Override
+  public boolean sealsEtagsOfParts() {
+    return false;
   }
 
   @Override
