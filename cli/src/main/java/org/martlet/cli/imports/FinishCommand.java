@@ -31,7 +31,13 @@ final class FinishCommand extends ImportSubcommand {
   @Override
   void run(ImportApi api, PrintWriter out) throws Refused {
     Selection selection = buckets.checked(api);
-    if (!verified) {
+    if (verified) {
+      api.status()
+          .filter(last -> last.purpose().verifies())
+          .map(ImportSheet::of)
+          .ifPresent(out::print);
+      out.flush();
+    } else {
       ImportStatus status = api.awaitEnd(api.verify(selection, limits.checked(), false), out);
       out.print(ImportSheet.of(status));
       out.flush();

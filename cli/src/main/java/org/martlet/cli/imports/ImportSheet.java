@@ -9,7 +9,9 @@ import org.martlet.control.operator.Words;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.jobs.imports.Limits;
+import org.martlet.jobs.imports.Purpose;
 import org.martlet.jobs.imports.Tally;
+import org.martlet.storageservice.copy.ContentCounts;
 
 /// An import's status for people.
 final class ImportSheet {
@@ -42,27 +44,50 @@ final class ImportSheet {
           status.proxies() + ", each with up to " + count(status.limits().transfers(), "transfer"));
     }
     rows.put("rate limit", rate(status.limits()));
-    rows.put("new here", status.purpose().copies() ? amount(tally.copied()) : "");
-    rows.put(
-        "changed here",
-        tally.changedHere() == 0
-            ? ""
-            : count(tally.changedHere(), "object") + ", left as clients made them");
-    rows.put(
-        "unserved",
-        tally.unserved() == 0
-            ? ""
-            : count(tally.unserved(), "object") + ", listed at the source but 404 there");
-    rows.put(
-        "leftovers",
-        tally.leftovers() == 0
-            ? ""
-            : count(tally.leftovers(), "object") + ", deleted at the source but still here");
+    if (status.purpose().copies()) {
+      ofCopy(tally, rows);
+    } else if (status.purpose().verifies()) {
+      ofVerification(tally.counts(), status.purpose(), rows);
+    }
+    rows.put("changed here", objects(tally.changedHere(), "left as clients made them"));
+    rows.put("unserved", objects(tally.unserved(), "listed at the source but not served there"));
+    rows.put("leftovers", objects(tally.leftovers(), "deleted at the source but still here"));
     rows.put("problems", Words.count(tally.problems()));
     Sheet sheet = new Sheet().section("Import from " + status.remote()).rows(rows);
     tally.findings().forEach(finding -> sheet.line(finding.inWords()));
     tally.notes().forEach(note -> sheet.line("note: " + note));
     return sheet.toString();
+  }
+
+  private static void ofCopy(Tally tally, Map<String, String> rows) {
+    rows.put("new here", amount(tally.copied()));
+    rows.put("repaired", objects(tally.counts().repaired(), "whose bytes were missing here"));
+    rows.put(
+        "unchecked",
+        objects(
+            tally.counts().unchecked(),
+            "without a usable checksum at the source; see 'import verify --bytes'"));
+  }
+
+  private static void ofVerification(
+      ContentCounts counts, Purpose purpose, Map<String, String> rows) {
+    rows.put(
+        "compared",
+        "%s by HEAD, %s by presence, %s by bytes (%s)"
+            .formatted(
+                count(counts.heads(), "object"),
+                count(counts.parts(), "part"),
+                count(counts.bodies(), "object"),
+                Words.size(counts.bytes())));
+    rows.put(
+        "not compared",
+        (purpose == Purpose.VERIFY ? "any other bytes (see 'import verify --bytes'), " : "")
+            + "dates, storage classes, encryption, grants to named users");
+  }
+
+  /// Empty for none.
+  private static String objects(long number, String remark) {
+    return number == 0 ? "" : count(number, "object") + ", " + remark;
   }
 
   private static String state(ImportStatus status) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Compare each version of the source with its copy, and write a report.",
-      "It compares size, ETag, checksum, metadata, tags, ACL and locks, and changes nothing."
+      "It compares a HEAD on both sides, tags, ACL and locks, looks for each part, and reads a sample of the bytes. It changes nothing."
     },
     footer = {"", ImportSubcommand.CODES})
 final class VerifyCommand extends ImportSubcommand {

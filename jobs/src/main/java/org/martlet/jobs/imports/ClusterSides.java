@@ -19,6 +19,7 @@ import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.Depth;
 import org.martlet.storageservice.copy.NameCopy;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -96,8 +97,14 @@ record ClusterSides(StorageService service) implements Sides {
   }
 
   @Override
-  public Comparison compare(ObjectPath bucket, Source source, ListedVersion version, boolean bytes)
+  public Copied repair(ObjectPath bucket, Source source, ListedVersion version, boolean isThorough)
       throws SourceFault, InterruptedException {
-    return service.copies().into(caller(), bucket, source).compare(version, bytes);
+    return service.copies().into(caller(), bucket, source).repair(version, isThorough);
+  }
+
+  @Override
+  public Comparison compare(ObjectPath bucket, Source source, ListedVersion version, Depth depth)
+      throws SourceFault, InterruptedException {
+    return service.copies().into(caller(), bucket, source).compare(version, depth);
   }
 }

@@ -22,7 +22,7 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
     MISSING,
     @JsonProperty("different")
     DIFFERENT,
-    /// Swift lists it, but answers 404. It may have expired, so it counts as no problem.
+    /// Swift lists it, but does not serve it. It may have expired, so it counts as no problem.
     @JsonProperty("unserved")
     UNSERVED,
     /// The source has deleted it since it was copied. It stays, and counts as no problem.

@@ -1,10 +1,13 @@
 package org.martlet.jobs.imports;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.martlet.common.json.OrEmpty;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.StoredJob;
 
@@ -19,7 +22,21 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
 
   /// @param number greater than that of every earlier pass
   /// @param outdated whether buckets of its selection were opened since it began
-  record Pass(long number, Purpose purpose, Selection selection, boolean outdated) {}
+  /// @param checksContent false if a release has begun it that verified only attributes. Proxies
+  ///     of that release do not know the field, and so leave later passes alone
+  /// @param doubted buckets that have failed a comparison of bytes, and have passed none since
+  record Pass(
+      long number,
+      Purpose purpose,
+      Selection selection,
+      boolean outdated,
+      @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean checksContent,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Selection> doubted) {
+    boolean readsAllOf(ObjectPath bucket) {
+      return purpose == Purpose.VERIFY_BYTES
+          || doubted.filter(some -> some.has(bucket)).isPresent();
+    }
+  }
 
   /// @param since when it was set, in milliseconds of the epoch; only for the estimate
   /// @param seen until then
@@ -39,7 +56,13 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
         pass,
         new Pace(limits, false, now.toEpochMilli(), Amount.ZERO),
         new Count(Optional.of(Position.START), 0, Amount.ZERO, ""),
-        new Ranges(0, new TreeMap<>(), Tally.ZERO),
+        new Ranges(
+            0,
+            new TreeMap<>(),
+            pass.purpose == Purpose.VERIFY && pass.doubted.isPresent()
+                ? Tally.noting(
+                    "All bytes are read of the buckets that have failed a comparison of bytes before.")
+                : Tally.ZERO),
         "",
         0);
   }
@@ -58,6 +81,20 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
     return !pace.paused && !isDone();
   }
 
+  /// The [Pass#doubted] of the next pass. Its sample could miss what this one has found.
+  ///
+  /// @param found also by the open ranges
+  Optional<Selection> doubtedAfter(Tally found) {
+    if (found.counts().damaged() > 0
+        || (pass.purpose == Purpose.VERIFY_BYTES && found.problems() > 0)) {
+      Selection failed = found.bucketsWithProblems().orElse(pass.selection);
+      return Optional.of(pass.doubted.map(failed::and).orElse(failed));
+    }
+    boolean hasPassed =
+        pass.purpose.verifies() && isDone() && !pass.outdated && found.problems() == 0;
+    return pass.doubted.filter(some -> !(hasPassed && pass.selection.covers(some)));
+  }
+
   int proxies() {
     return Set.copyOf(ranges.open.values()).size();
   }
@@ -72,7 +109,7 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
 
   ImportJob outdated() {
     return new ImportJob(
-        new Pass(pass.number, pass.purpose, pass.selection, true),
+        new Pass(pass.number, pass.purpose, pass.selection, true, pass.checksContent, pass.doubted),
         pace,
         count,
         ranges,

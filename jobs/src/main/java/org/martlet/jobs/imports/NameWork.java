@@ -3,6 +3,7 @@ package org.martlet.jobs.imports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
@@ -10,7 +11,13 @@ import org.martlet.remote.SourceFault;
 import org.martlet.remote.VersionMarker;
 import org.martlet.remote.VersionPage;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.UnreadCopyFailure;
+import org.martlet.storageservice.copy.ByteSample;
 import org.martlet.storageservice.copy.Comparison;
+import org.martlet.storageservice.copy.ContentCounts;
+import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.Depth;
+import org.martlet.storageservice.copy.NameCopy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// - Threads: any; blocks.
 ///
 /// @param pause between two attempts
-record NameWork(Sides sides, Throttle throttle, Duration pause) {
+record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration pause) {
   private static final Logger LOG = LoggerFactory.getLogger(NameWork.class);
   private static final int ATTEMPTS = 3;
 
@@ -29,46 +36,89 @@ record NameWork(Sides sides, Throttle throttle, Duration pause) {
     Tally with(Source source) throws SourceFault, InterruptedException;
   }
 
-  Tally copy(SourceName name) throws InterruptedException {
-    return attempt(name, source -> Tally.of(sides.copy(name, source)));
+  private interface OfVersion {
+    Tally run(ListedVersion version) throws SourceFault, InterruptedException;
   }
 
-  Tally compare(SourceName name, boolean bytes) throws InterruptedException {
+  /// @param isThorough see `NameCopy.repair`
+  Tally copy(SourceName name, boolean isThorough) throws InterruptedException {
+    AtomicBoolean isNew = new AtomicBoolean();
+    Tally tally =
+        attempt(
+            name,
+            source -> {
+              Copied copied = sides.copy(name, source);
+              isNew.set(copied.present() + copied.changedHere() == 0);
+              return Tally.of(copied);
+            });
+    // A failure may concern only one of several versions.
+    boolean isOver = isNew.get() || (tally.problems() > 0 && name.amount().objects() == 1);
+    return isOver ? tally : tally.plus(repair(name, isThorough));
+  }
+
+  boolean mayHaveParts(SourceName name) {
+    try {
+      Source.Api api = sides.source(name.of()).api();
+      return name.versions().stream().anyMatch(version -> NameCopy.mayHaveParts(version, api));
+    } catch (SourceFault unknown) {
+      return true;
+    }
+  }
+
+  /// A version that fails keeps no other one from its bytes.
+  Tally repair(SourceName name, boolean isThorough) throws InterruptedException {
     return attempt(
         name,
-        source -> {
-          if (name.isWhole()) {
-            return compare(name, name.versions(), source, bytes);
-          }
-          Tally tally = Tally.ZERO;
-          for (var next = Optional.of(VersionMarker.START); next.isPresent(); ) {
-            VersionPage page =
-                source.versionsOf(name.of().bucket(), name.name(), next.get(), Source.MAX_PAGE);
-            tally = tally.plus(compare(name, page.versions(), source, bytes));
-            next = page.next();
-          }
-          return tally;
-        });
+        source ->
+            each(
+                name,
+                source,
+                version ->
+                    attempt(
+                        name,
+                        paced ->
+                            Tally.of(sides.repair(name.bucket(), paced, version, isThorough)))));
   }
 
-  private Tally compare(SourceName name, List<ListedVersion> versions, Source source, boolean bytes)
+  Tally compare(SourceName name, Depth depth) throws InterruptedException {
+    return attempt(
+        name,
+        source ->
+            each(
+                name,
+                source,
+                version ->
+                    tally(name, version, sides.compare(name.bucket(), source, version, depth))));
+  }
+
+  private Tally each(SourceName name, Source source, OfVersion work)
       throws SourceFault, InterruptedException {
     Tally tally = Tally.ZERO;
-    for (ListedVersion version : versions) {
-      throttle.check();
-      Comparison result = sides.compare(name.bucket(), source, version, bytes);
-      String id = version.id().orElse(ListedVersion.NULL);
-      tally =
-          tally.plus(
-              switch (result.kind()) {
-                case EQUAL -> Tally.ZERO;
-                case CHANGED_HERE -> Tally.CHANGED_HERE;
-                case UNSERVED -> name.finding(Finding.Kind.UNSERVED, id, result.detail());
-                case MISSING -> name.finding(Finding.Kind.MISSING, id, result.detail());
-                case DIFFERENT -> name.finding(Finding.Kind.DIFFERENT, id, result.detail());
-              });
+    for (var next = Optional.of(VersionMarker.START); next.isPresent(); ) {
+      VersionPage page =
+          name.isWhole()
+              ? new VersionPage(name.versions(), List.of(), Optional.empty())
+              : source.versionsOf(name.of().bucket(), name.name(), next.get(), Source.MAX_PAGE);
+      for (ListedVersion version : page.versions()) {
+        throttle.check();
+        tally = tally.plus(work.run(version));
+      }
+      next = page.next();
     }
     return tally;
+  }
+
+  private static Tally tally(SourceName name, ListedVersion version, Comparison result) {
+    String id = version.id().orElse(ListedVersion.NULL);
+    return Tally.of(result.content(), result.notes())
+        .plus(
+            switch (result.kind()) {
+              case EQUAL -> Tally.ZERO;
+              case CHANGED_HERE -> Tally.CHANGED_HERE;
+              case UNSERVED -> name.finding(Finding.Kind.UNSERVED, id, result.detail());
+              case MISSING -> name.finding(Finding.Kind.MISSING, id, result.detail());
+              case DIFFERENT -> name.finding(Finding.Kind.DIFFERENT, id, result.detail());
+            });
   }
 
   private Tally attempt(SourceName name, Attempt attempt) throws InterruptedException {
@@ -76,6 +126,8 @@ record NameWork(Sides sides, Throttle throttle, Duration pause) {
       throttle.check();
       try {
         return attempt.with(new PacedSource(sides.source(name.of()), throttle));
+      } catch (Obstacle ofAll) {
+        throw ofAll;
       } catch (SourceFault | RuntimeException problem) {
         throttle.check();
         if (Thread.interrupted()) {
@@ -88,7 +140,10 @@ record NameWork(Sides sides, Throttle throttle, Duration pause) {
               name.bucket(),
               PercentCoding.encodePath(name.name()),
               reason);
-          return name.finding(Finding.Kind.FAILED, "", reason);
+          Tally failed = name.finding(Finding.Kind.FAILED, "", reason);
+          return problem instanceof UnreadCopyFailure
+              ? failed.plus(Tally.of(ContentCounts.DAMAGED, List.of()))
+              : failed;
         }
         Thread.sleep(pause);
       }

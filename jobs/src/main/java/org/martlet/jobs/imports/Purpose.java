@@ -10,7 +10,7 @@ public enum Purpose {
   /// The same, but does not trust the listing. It follows a verification that has found something.
   @JsonProperty("repair")
   REPAIR,
-  /// Compares all attributes.
+  /// Compares all attributes, looks for each part, and reads a sample of the bytes.
   @JsonProperty("verify")
   VERIFY,
   @JsonProperty("verify_bytes")

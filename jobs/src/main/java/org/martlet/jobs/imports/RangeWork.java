@@ -17,6 +17,7 @@ import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.Run;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.copy.Depth;
 
 /// One turn at a range. One thread lists its names and starts their transfers. Another takes the
 /// results in the same order, checks batches of copies against the listing here, and advances.
@@ -116,17 +117,31 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     work.throttle().check();
     // Rows show no locks.
     if (pass.purpose() == Purpose.COPY && !name.of().lockable() && before.has(name)) {
-      add(
-          CompletableFuture.completedFuture(
-              new Step(name.position(), Tally.of(name.amount()), Optional.empty())));
+      add(listed(name));
     } else {
       Amount moved =
-          pass.purpose() == Purpose.VERIFY ? new Amount(name.amount().objects(), 0) : name.amount();
+          pass.purpose().verifies() && !pass.readsAllOf(name.bucket())
+              ? new Amount(name.amount().objects(), 0)
+              : name.amount();
       Tally gap =
           leftoversAfter(
               new Position(name.position().bucket(), name.previous()), Optional.of(name.name()));
       add(work.throttle().start(moved, threads, () -> transfer(name, gap)));
     }
+  }
+
+  /// A name whose rows are here. They do not show whether its parts are.
+  private Future<Step> listed(SourceName name) throws InterruptedException {
+    Tally seen = Tally.of(name.amount());
+    return work.mayHaveParts(name)
+        ? work.throttle()
+            .start(
+                name.amount(),
+                threads,
+                () ->
+                    new Step(
+                        name.position(), seen.plus(work.repair(name, false)), Optional.empty()))
+        : CompletableFuture.completedFuture(new Step(name.position(), seen, Optional.empty()));
   }
 
   @Override
@@ -162,7 +177,10 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   private Step transfer(SourceName name, Tally gap) throws InterruptedException {
     boolean copies = pass.purpose().copies();
     Tally tally =
-        copies ? work.copy(name) : work.compare(name, pass.purpose() == Purpose.VERIFY_BYTES);
+        copies
+            ? work.copy(name, pass.purpose() == Purpose.REPAIR)
+            : work.compare(
+                name, pass.readsAllOf(name.bucket()) ? Depth.Fixed.ALL_BYTES : work.sample());
     return new Step(
         name.position(),
         Tally.of(name.amount()).plus(gap).plus(tally),
@@ -204,7 +222,9 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     List<Future<Tally>> doubts = new ArrayList<>();
     for (SourceName name : batch.stream().flatMap(step -> step.copied.stream()).toList()) {
       if (!after.has(name)) {
-        doubts.add(work.throttle().start(Amount.ZERO, threads, () -> work.compare(name, false)));
+        doubts.add(
+            work.throttle()
+                .start(Amount.ZERO, threads, () -> work.compare(name, Depth.Fixed.RECORD)));
       }
     }
     for (Future<Tally> doubt : doubts) {

@@ -156,7 +156,8 @@ public final class RemoteImport {
   }
 
   private ImportJob next(
-      Optional<ImportJob> old, Purpose purpose, Selection selection, Limits.LimitChange limits) {
+      Optional<ImportJob> old, Purpose purpose, Selection selection, Limits.LimitChange limits)
+      throws InterruptedException {
     Optional<ImportJob> copying = old.filter(job -> job.pass().purpose().copies() && !job.isDone());
     if (purpose.verifies() && copying.isPresent()) {
       throw new Failure(
@@ -172,13 +173,19 @@ public final class RemoteImport {
                             ? job.ranges().tally().problems() > 0
                             : job.pass().purpose() == Purpose.REPAIR && !job.isDone())
                 .isPresent();
+    Optional<Selection> doubted =
+        old.isEmpty() || purpose == Purpose.END
+            ? Optional.empty()
+            : old.get().doubtedAfter(ImportStatus.of(store, old.get()).tally());
     Instant now = store.clock().instant();
     return ImportJob.of(
         new ImportJob.Pass(
             Math.max(now.toEpochMilli(), old.map(job -> job.pass().number() + 1).orElse(0L)),
             repairs ? Purpose.REPAIR : purpose,
             copying.map(job -> job.pass().selection().and(selection)).orElse(selection),
-            false),
+            false,
+            true,
+            doubted),
         old.filter(job -> purpose != Purpose.END)
             .map(job -> job.pace().limits())
             .orElse(Limits.USUAL)
@@ -244,6 +251,7 @@ public final class RemoteImport {
                       job.isDone()
                           && job.pass().purpose().verifies()
                           && !job.pass().outdated()
+                          && job.pass().checksContent()
                           && job.pass().selection().covers(selection))
               .orElseThrow(
                   () ->

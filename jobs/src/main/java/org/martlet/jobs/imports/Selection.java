@@ -13,8 +13,12 @@ public record Selection(@OrEmpty String account, @OrEmpty List<String> buckets) 
   public static final Selection ALL = new Selection("", List.of());
   public static final int MAX_BUCKETS = 100;
 
+  static Selection of(ObjectPath bucket) {
+    return new Selection(bucket.account(), List.of(String.valueOf(bucket.container())));
+  }
+
   boolean has(ObjectPath bucket) {
-    return covers(new Selection(bucket.account(), List.of(String.valueOf(bucket.container()))));
+    return covers(of(bucket));
   }
 
   boolean covers(Selection other) {

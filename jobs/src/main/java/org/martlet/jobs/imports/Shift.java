@@ -17,6 +17,7 @@ import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.ByteSample;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -42,6 +43,7 @@ final class Shift {
   private final Duration beat;
   private final Runner runner;
   private final Throttle throttle;
+  private final ByteSample sample = new ByteSample();
   private final String proxy = UUID.randomUUID().toString();
   private final ExecutorService turns = Executors.newVirtualThreadPerTaskExecutor();
   private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
@@ -212,7 +214,11 @@ final class Shift {
       run.perform(
           "import",
           new RangeWork(
-              store, pass, run.job(), new NameWork(sides, throttle, beat.dividedBy(2)), hasRoom));
+              store,
+              pass,
+              run.job(),
+              new NameWork(sides, throttle, sample, beat.dividedBy(2)),
+              hasRoom));
       if (run.job().done()) {
         close(number, run.job().tally());
       } else {

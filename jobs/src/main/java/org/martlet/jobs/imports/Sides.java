@@ -10,6 +10,7 @@ import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.Depth;
 
 /// The two sides of imports, as the job needs them.
 ///
@@ -38,6 +39,10 @@ interface Sides {
 
   Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException;
 
-  Comparison compare(ObjectPath bucket, Source source, ListedVersion version, boolean bytes)
+  /// See `NameCopy.repair`.
+  Copied repair(ObjectPath bucket, Source source, ListedVersion version, boolean isThorough)
+      throws SourceFault, InterruptedException;
+
+  Comparison compare(ObjectPath bucket, Source source, ListedVersion version, Depth depth)
       throws SourceFault, InterruptedException;
 }

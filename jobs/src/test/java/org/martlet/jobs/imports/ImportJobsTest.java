@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
@@ -306,6 +308,46 @@ class ImportJobsTest {
         "the removal of the records", () -> status().hasEnded() && objects.all.size() == 1);
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"VERIFY", "VERIFY_BYTES"})
+  void noLighterVerificationPassesWhatAComparisonOfBytesHasFound(Purpose first) throws Exception {
+    fill("a", 3);
+    fill("b", 1);
+    pass(Purpose.COPY);
+    sides.damaged.add("n100002");
+    if (first == Purpose.VERIFY) {
+      sides.sampled.add("n100002");
+    }
+    assertThat(pass(first).state()).isEqualTo(State.FAILED);
+
+    pass(Purpose.COPY);
+    old.start(Purpose.VERIFY, only("b"), LimitChange.NONE);
+    assertThat(end().state()).isEqualTo(State.DONE);
+    assertThat(pass(Purpose.VERIFY).state()).isEqualTo(State.FAILED);
+    assertThatThrownBy(() -> old.finish(Selection.ALL, "")).hasMessageContaining("differ");
+
+    sides.damaged.clear();
+    assertThat(pass(Purpose.VERIFY).tally().notes())
+        .singleElement()
+        .asString()
+        .contains("All bytes");
+    assertThat(pass(Purpose.VERIFY).tally().notes()).isEmpty();
+    assertThat(old.finish(Selection.ALL, "").buckets()).hasSize(2);
+  }
+
+  @Test
+  void aRepeatedRunLooksBehindTheRowsOfMultipartObjects() throws Exception {
+    fill("a", 3);
+    put("a", "parts", "null", 2).inParts(1, 1);
+    pass(Purpose.COPY);
+    assertThat(sides.repairs).isEmpty();
+
+    pass(Purpose.COPY);
+
+    assertThat(sides.repairs).containsExactly("parts");
+    assertThat(sides.copies).hasValue(4);
+  }
+
   @Test
   void anAttachedBucketIsCopiedOnlyAfterItsStart() throws Exception {
     put("a", "name", "null", 1);
@@ -344,13 +386,16 @@ class ImportJobsTest {
         NameRange.of(Position.START, Optional.empty(), Amount.ZERO)
             .at(
                 Position.START,
-                new Tally(Amount.ZERO, Amount.ZERO, 0, 0, 0, 200, awkward, List.of()));
+                new Tally(
+                    Amount.ZERO, Amount.ZERO, 0, 0, 0, 200, awkward, List.of(), Optional.empty()));
     assertThat(Json.bytes(range)).hasSizeLessThan(ImportStore.MAX_BYTES);
   }
 
   @Test
   void storedRecordsKeepTheirBytes() {
     assertThat(Golden.roundTrip("import-job", ImportJob.class).hasWork()).isTrue();
+    assertThat(Golden.roundTrip("import-job-content", ImportJob.class).pass().checksContent())
+        .isTrue();
     assertThat(Golden.roundTrip("import-range", NameRange.class).isRunning()).isTrue();
   }
 

@@ -21,7 +21,9 @@ import org.martlet.remote.SourceFault;
 import org.martlet.remote.VersionMarker;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.copy.Comparison;
+import org.martlet.storageservice.copy.ContentCounts;
 import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.Depth;
 
 /// A source in memory, and a cluster that keeps only the listings of its copies.
 final class MemorySides implements Sides {
@@ -34,6 +36,14 @@ final class MemorySides implements Sides {
   final Set<String> hollow = ConcurrentHashMap.newKeySet();
 
   final Set<String> unserved = ConcurrentHashMap.newKeySet();
+
+  final Set<String> repairs = ConcurrentHashMap.newKeySet();
+
+  /// Names with wrong bytes, which no sample meets.
+  final Set<String> damaged = ConcurrentHashMap.newKeySet();
+
+  /// The same, which the next sample meets.
+  final Set<String> sampled = ConcurrentHashMap.newKeySet();
 
   volatile Hook beforeCopy = name -> {};
   volatile Hook beforeComparison = name -> {};
@@ -122,12 +132,23 @@ final class MemorySides implements Sides {
   }
 
   @Override
-  public Comparison compare(ObjectPath bucket, Source from, ListedVersion version, boolean bytes)
+  public Copied repair(ObjectPath bucket, Source source, ListedVersion version, boolean isThorough)
+      throws SourceFault, InterruptedException {
+    repairs.add(version.name());
+    return Copied.NOTHING;
+  }
+
+  @Override
+  public Comparison compare(ObjectPath bucket, Source from, ListedVersion version, Depth depth)
       throws SourceFault, InterruptedException {
     beforeComparison.run(version.name());
     comparisons.incrementAndGet();
     if (unserved.contains(version.name())) {
       return new Comparison(Comparison.Kind.UNSERVED, "");
+    }
+    if (damaged.contains(version.name())
+        && (depth == Depth.Fixed.ALL_BYTES || sampled.remove(version.name()))) {
+      return new Comparison(Comparison.Kind.DIFFERENT, "", ContentCounts.DAMAGED, List.of());
     }
     boolean isHere =
         !hollow.contains(version.name())

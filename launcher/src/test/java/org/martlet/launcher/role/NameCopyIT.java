@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,68 +18,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.remote.ListedVersion;
-import org.martlet.remote.MemorySource;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceVersion;
 import org.martlet.remote.VersionMarker;
 import org.martlet.storageservice.container.BucketImport;
-import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Comparison.Kind;
 import org.martlet.storageservice.copy.Copied;
+import org.martlet.storageservice.copy.Depth;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.object.WriteCondition;
 
 /// Copies onto three real replicas, with encryption and erasure coding, as both APIs show them.
-class NameCopyIT extends CopyCase {
-  private static final Instant OLD = Instant.parse("2020-01-02T03:04:05.678Z");
-  private static final String LARGE = BODY.repeat(100_000);
-
-  private MemorySource source;
-  private MemorySource.Bucket old;
-  private int buckets;
-
-  private void begin(Source.Api api, String... settings) throws Exception {
-    source = new MemorySource(api);
-    old = source.bucket("old");
-    bucket = ObjectPath.container("AUTH_test", "bucket" + buckets++);
-    create(settings);
-  }
-
-  private void create(String... settings) throws Exception {
-    send("PUT", bucket, "");
-    service.containers().update(caller(), bucket, Headers.of(settings));
-    service.imports().begin(caller(), bucket, "remote", "", "old", BucketImport.State.COPYING);
-  }
-
-  private Copied copy(String name) throws Exception {
-    return service.copies().into(caller(), bucket, source).copy(name);
-  }
-
-  private List<Comparison> compare(String name) throws Exception {
-    List<Comparison> all = new ArrayList<>();
-    for (ListedVersion version :
-        source.versionsOf("old", name, VersionMarker.START, 100).versions()) {
-      all.add(service.copies().into(caller(), bucket, source).compare(version, true));
-    }
-    return all;
-  }
-
-  private void assertCompares(String name, Kind... kinds) throws Exception {
-    List<Comparison> all = compare(name);
-    assertThat(all).as("%s: %s", name, all).extracting(Comparison::kind).containsExactly(kinds);
-  }
-
-  private MemorySource.Stored put(String name, String id, Instant at, String body) {
-    return old.put(name, id, at, body.getBytes(UTF_8));
-  }
-
+class NameCopyIT extends ImportCase {
   @Test
   void bothApisShowAndAcceptOldIds() throws Exception {
     begin(Source.Api.S3, ListingAttributes.VERSIONING, "true");
@@ -146,7 +103,7 @@ class NameCopyIT extends CopyCase {
     var parts = put("o", "parts", OLD.plusSeconds(1), LARGE).inParts(400_000, 300_000);
     parts.details =
         new SourceVersion.S3(
-            Map.of("CRC32", "AAAAAA==-2"),
+            Map.of("CRC32", "26ayDg==-2"),
             OptionalInt.of(0),
             Optional.of(new SourceVersion.Retained(true, Instant.parse("2100-01-01T00:00:00Z"))),
             true,
@@ -164,7 +121,7 @@ class NameCopyIT extends CopyCase {
         .containsExactly('"' + parts.etag + '"', "300000", "parts", "ON");
     assertThat(
             header(s3("HEAD", "/o", "", "x-amz-checksum-mode", "ENABLED"), "x-amz-checksum-crc32"))
-        .isEqualTo("AAAAAA==-2");
+        .isEqualTo("26ayDg==-2");
     assertThat(s3("/?uploads")).contains("ListMultipart").doesNotContain("<Upload>");
     assertThat(s3("/o?acl&versionId=whole")).contains("AllUsers");
     assertThat(s3("DELETE", "/o?versionId=parts", "").statusCode()).isEqualTo(403);
@@ -259,7 +216,12 @@ class NameCopyIT extends CopyCase {
         source.versionsOf("old", "a//b", VersionMarker.START, 1).versions().getFirst();
     assertCompares("a//b", Kind.MISSING);
     old.remove("a//b", "null");
-    assertThat(service.copies().into(caller(), bucket, source).compare(listed, false).kind())
+    assertThat(
+            service
+                .copies()
+                .into(caller(), bucket, source)
+                .compare(listed, Depth.Fixed.RECORD)
+                .kind())
         .isEqualTo(Kind.EQUAL);
 
     begin(Source.Api.SWIFT);
@@ -271,7 +233,7 @@ class NameCopyIT extends CopyCase {
   @Test
   void aManifestWhoseSegmentsAreNotImportedIsMissing() throws Exception {
     begin(Source.Api.SWIFT);
-    source.bucket("left_segments");
+    source.bucket("left_segments").put("1", "null", OLD, BODY.getBytes(UTF_8));
     put(
                 "static",
                 "null",
@@ -281,11 +243,9 @@ class NameCopyIT extends CopyCase {
         new SourceVersion.Swift(
             Timestamp.of(OLD), Optional.empty(), new SourceVersion.StaticManifest());
     for (String name : List.of("left", "nowhere")) {
-      put(name, "null", OLD, "").details =
-          new SourceVersion.Swift(
-              Timestamp.of(OLD),
-              Optional.empty(),
-              new SourceVersion.DynamicManifest(name + "_segments/1"));
+      var dynamic = put(name, "null", OLD, "");
+      dynamic.details = swift(new SourceVersion.DynamicManifest(name + "_segments/1"));
+      dynamic.followed = name.equals("left") ? served(BODY, Md5.hex(MD5.getBytes(UTF_8))) : null;
     }
     for (String name : List.of("static", "left", "nowhere")) {
       copy(name);
@@ -427,7 +387,9 @@ class NameCopyIT extends CopyCase {
     String manifest =
         "[{\"name\": \"/%s\", \"bytes\": 7, \"hash\": \"%s\"}]".formatted(target, MD5);
     for (String name : forms.keySet()) {
-      put(name, "null", OLD, name.equals("static") ? manifest : "").details =
+      var stored = put(name, "null", OLD, name.equals("static") ? manifest : "");
+      stored.followed = served(BODY, name.equals("link") ? MD5 : Md5.hex(MD5.getBytes(UTF_8)));
+      stored.details =
           new SourceVersion.Swift(
               Timestamp.of(OLD),
               Optional.of(Instant.ofEpochSecond(9_000_000_000L)),

@@ -9,7 +9,8 @@ import org.martlet.common.model.ObjectPath;
 ///
 /// It has no stack trace: the cause is the request or the servers, not a bug.
 public sealed class Failure extends RuntimeException
-    permits DeletedContainerFailure,
+    permits UnreadCopyFailure,
+        DeletedContainerFailure,
         ConditionFailure,
         CustomerKeyFailure,
         DigestFailure,

@@ -1,44 +1,28 @@
 package org.martlet.storageservice.copy;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
-import com.google.common.primitives.Ints;
-import java.util.Base64;
-import java.util.HashMap;
+import static java.util.Objects.requireNonNull;
+
+import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
+import org.martlet.storageservice.checksum.Checksum;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.Hasher;
 import org.martlet.storageservice.container.Failure;
 
-/// Compares a body from a source with its size, and with a checksum if it has a known one.
+/// Counts a body from a source, and computes its checksums.
 final class CheckedBody {
-  @SuppressWarnings("deprecation") // the source's clients chose SHA-1
-  private static final Map<String, HashFunction> FUNCTIONS =
-      Map.of(
-          "CRC32",
-          Hashing.crc32(),
-          "CRC32C",
-          Hashing.crc32c(),
-          "SHA1",
-          Hashing.sha1(),
-          "SHA256",
-          Hashing.sha256());
-
   private final long size;
-  private final Map<String, Hasher> expected = new HashMap<>();
+  private final Map<ChecksumAlgorithm, Hasher> hashers = new EnumMap<>(ChecksumAlgorithm.class);
+  private final Map<ChecksumAlgorithm, Checksum> results = new EnumMap<>(ChecksumAlgorithm.class);
   private long seen;
 
-  CheckedBody(long size, Map<String, String> checksums) {
+  CheckedBody(long size, Set<ChecksumAlgorithm> algorithms) {
     this.size = size;
-    checksums.forEach(
-        (name, value) -> {
-          HashFunction function = FUNCTIONS.get(name);
-          if (function != null && !value.contains("-")) {
-            expected.put(value, function.newHasher());
-          }
-        });
+    algorithms.forEach(algorithm -> hashers.put(algorithm, Hasher.of(algorithm)));
   }
 
   Body watching(Body body) {
@@ -47,22 +31,25 @@ final class CheckedBody {
 
   private synchronized void take(Chunk chunk) {
     seen += chunk.size();
-    expected.values().forEach(hasher -> hasher.putBytes(chunk.bytes().duplicate()));
+    hashers.values().forEach(hasher -> hasher.update(chunk.bytes().duplicate()));
   }
 
-  /// Call it once, after the last byte.
-  synchronized void mustMatch() {
+  long size() {
+    return size;
+  }
+
+  /// Call it after the last byte.
+  synchronized void mustBeWhole() {
     if (seen != size) {
       throw wrong("size");
     }
-    expected.forEach(
-        (value, hasher) -> {
-          var sum = hasher.hash();
-          byte[] bytes = sum.bits() == Integer.SIZE ? Ints.toByteArray(sum.asInt()) : sum.asBytes();
-          if (!Base64.getEncoder().encodeToString(bytes).equals(value)) {
-            throw wrong("checksum");
-          }
-        });
+  }
+
+  /// Call it after the last byte.
+  synchronized Checksum checksum(ChecksumAlgorithm algorithm) {
+    return results.computeIfAbsent(
+        algorithm,
+        any -> Checksum.of(algorithm, requireNonNull(hashers.remove(algorithm)).value()));
   }
 
   static Failure wrong(String what) {

@@ -21,10 +21,12 @@ import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.seal.Seals;
 
@@ -80,6 +82,28 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
     Headers opened =
         Seals.areIn(head.attributes()) ? attributes(VersionId.NULL) : head.attributes();
     return opened.getOr(Attributes.FOREIGN_ETAG, "");
+  }
+
+  /// What a client's HEAD shows; empty if the object, or what it stands for, is missing.
+  Optional<Found> served(ObjectPath object, Optional<VersionId> version)
+      throws InterruptedException {
+    try {
+      Found found =
+          cluster
+              .objects()
+              .read(
+                  new Importer(caller),
+                  object,
+                  Reading.head().withVersion(version).withoutCustomerKey());
+      found.discard();
+      return Optional.of(found);
+    } catch (Failure failure) {
+      if (failure instanceof KeyFailure
+          || (failure.kind() != Failure.Kind.MISSING && failure.kind() != Failure.Kind.CONFLICT)) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
   }
 
   /// The attributes of a version in plaintext; none if it has just been removed.
@@ -140,7 +164,24 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
       cluster.writes().mark(caller, slot, slot.version(), SourceClocks.id(version));
       return Copied.one(0, Set.of());
     }
-    return new BodyCopy(this, version, slot, replaces).run();
+    return new BodyCopy(
+            this,
+            version,
+            slot,
+            (object, body) ->
+                cluster.writes().put(caller, slot, replaces ? unlessTouched(object) : object, body))
+        .run();
+  }
+
+  /// Tags and metadata pass a fence, so this looks again after the last byte.
+  private NewObject unlessTouched(NewObject object) {
+    return object.withLater(
+        () -> {
+          if (Failure.ifInterrupted(() -> look(VersionId.NULL)).isTouched()) {
+            throw new Failure(Failure.Kind.RIVAL, "A client has just changed the object here.");
+          }
+          return object.later().get();
+        });
   }
 
   @Override

@@ -33,6 +33,11 @@ interface LocalName {
           && (kind == Kind.TOMBSTONE || isTouched || !ForeignClock.is(clock));
     }
 
+    /// Whether it is a body from the source, whatever a client has set on it.
+    boolean isCopy() {
+      return kind == Kind.BODY && ForeignClock.is(clock);
+    }
+
     /// Whether it is a body or a delete marker that a client has written.
     boolean isVersionOfClient() {
       return (kind == Kind.BODY || kind == Kind.MARKER) && !ForeignClock.is(clock);

@@ -3,6 +3,7 @@ package org.martlet.storageservice.copy;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.ListedVersion;
@@ -24,6 +25,8 @@ import org.martlet.storageservice.container.Failure;
 public final class NameCopy {
   /// How often a name is listed while the source keeps replacing it.
   private static final int ATTEMPTS = 3;
+
+  private static final String OF_NOTHING = Md5.hex(new byte[0]);
 
   private final Copies cluster;
   private final Caller caller;
@@ -77,7 +80,7 @@ public final class NameCopy {
     for (VersionPage page = first; ; page = page(name, page.next().orElseThrow())) {
       for (ListedVersion version : page.versions()) {
         history.add(version);
-        hasParts |= PartsCopy.isNeededFor(version.etag());
+        hasParts |= mayHaveParts(version, source.api());
       }
       if (page.next().isEmpty()) {
         break;
@@ -124,13 +127,47 @@ public final class NameCopy {
     }
   }
 
-  /// Compares one version or delete marker with its copy, and changes nothing.
+  /// Whether the bytes of a version may lie outside its record here, so that a listing cannot tell
+  /// that they have arrived. Ceph lists its static large objects with the ETag of an empty one.
+  public static boolean mayHaveParts(ListedVersion version, Source.Api api) {
+    return PartsCopy.isNeededFor(version.etag())
+        || (api == Source.Api.SWIFT && version.etag().equals(OF_NOTHING));
+  }
+
+  /// Fetches the bytes that the copy of a version lacks.
   ///
-  /// @param bytes whether to read both bodies, too
-  public Comparison compare(ListedVersion version, boolean bytes)
+  /// @param isThorough whether to look at every copy, and not only at those that an earlier release
+  ///     may have left hollow
+  public Copied repair(ListedVersion version, boolean isThorough)
+      throws SourceFault, InterruptedException {
+    if (!isThorough && !mayHaveParts(version, source.api())) {
+      return Copied.NOTHING;
+    }
+    ClusterName local = local(version.name());
+    try {
+      return new CopyRepair(local, placing(local).find(version)).run(isThorough);
+    } catch (SourceFault fault) {
+      if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY
+          && fault.kind() != SourceFault.Kind.CHANGED) {
+        throw fault;
+      }
+      // Gone or replaced since it was listed. A verification reports the copy if it is hollow.
+      return Copied.NOTHING;
+    }
+  }
+
+  /// Compares one version or delete marker with its copy, and changes nothing.
+  public Comparison compare(ListedVersion version, Depth depth)
       throws SourceFault, InterruptedException {
     ClusterName local = local(version.name());
-    return new VersionCheck(local, placing(local).find(version)).run(bytes);
+    Placing.Placed placed = placing(local).find(version);
+    Comparison first = new VersionCheck(local, placed, depth).run();
+    if (first.kind() != Comparison.Kind.MISSING && first.kind() != Comparison.Kind.DIFFERENT) {
+      return first;
+    }
+    // A client may have changed it meanwhile.
+    Placing.Placed now = placing(local).find(version);
+    return now.equals(placed) ? first : new VersionCheck(local, now, depth).run();
   }
 
   /// The id of a version's copy, also if that has been removed; empty if it has not arrived.

@@ -1,16 +1,15 @@
 package org.martlet.storageservice.copy;
 
-import java.time.Instant;
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import org.martlet.common.event.EventKind;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
@@ -25,12 +24,9 @@ import org.martlet.storageservice.OpenUpload;
 import org.martlet.storageservice.UploadToken;
 import org.martlet.storageservice.UploadedPart;
 import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.checksum.ChecksumAlgorithm;
 import org.martlet.storageservice.container.Caller;
-import org.martlet.storageservice.container.ContainerInfo;
-import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FewAtOnce;
-import org.martlet.storageservice.container.Origin;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.seal.Encryption;
 
@@ -38,14 +34,10 @@ import org.martlet.storageservice.seal.Encryption;
 /// source's date.
 final class PartsCopy {
   private static final Pattern ETAG = Pattern.compile("[0-9a-f]{32}-[0-9]{1,5}");
-  private static final int AT_ONCE = 4;
   private static final int MAX_PARTS = 10_000;
 
   /// Where the source does not tell the sizes.
   private static final long PART_BYTES = 64 << 20;
-
-  /// No user has this name.
-  private static final String INITIATOR = ".import";
 
   private final Uploads uploads;
   private final Caller caller;
@@ -54,7 +46,7 @@ final class PartsCopy {
 
   PartsCopy(Uploads uploads, Caller caller, Source source, ObjectPath path) {
     this.uploads = uploads;
-    this.caller = new Importer(caller.transactionId(), caller.at());
+    this.caller = new Importer(caller);
     this.source = source;
     this.path = path;
   }
@@ -64,8 +56,9 @@ final class PartsCopy {
   }
 
   /// @param parts empty if they are unknown
-  /// @param writer stores the manifest, once the parts have proved the ETag
-  void run(SourceVersion version, List<SourcePart> parts, LargeObjects.Writer writer)
+  /// @param writer stores the manifest, unless the parts contradict the ETag or a checksum
+  /// @return whether one of those has proved the bytes
+  boolean run(SourceVersion version, List<SourcePart> parts, LargeObjects.Writer writer)
       throws SourceFault, InterruptedException {
     Headers type =
         Headers.of(
@@ -73,21 +66,29 @@ final class PartsCopy {
             version.headers().getOrDefault("content-type", "application/octet-stream"));
     OpenUpload upload = uploads.begin(caller, path, type, Encryption.BY_DEFAULT);
     try {
-      SortedMap<Integer, String> etags =
-          send(upload, version, parts.isEmpty() ? evenly(version.size()) : parts);
-      // MinIO makes the ETag of an encrypted upload from sealed ones.
-      boolean isProof =
-          !parts.isEmpty()
-              && version.details() instanceof SourceVersion.S3 s3
-              && s3.encryption().isEmpty();
-      if (isProof && !Uploads.etag(List.copyOf(etags.values())).equals(version.etag())) {
+      SourceChecksums whole = SourceChecksums.of(version);
+      List<Piece> pieces = pieces(whole, parts.isEmpty() ? evenly(version.size()) : parts);
+      SortedMap<Integer, String> etags = new ConcurrentSkipListMap<>();
+      Transfers.each(pieces, piece -> etags.put(piece.number, send(upload, version, piece)));
+      boolean byChecksum =
+          whole.prove(pieces.stream().map(Piece::body).toList(), !parts.isEmpty())
+              || pieces.stream().allMatch(piece -> piece.checksums.coverOneBody());
+      boolean byEtag = Uploads.etag(List.copyOf(etags.values())).equals(version.etag());
+      if (!byEtag && !parts.isEmpty() && hasEtagOfParts(version)) {
         throw CheckedBody.wrong("ETag");
       }
       uploads.completeCopy(caller, upload, etags, version.etag(), writer);
+      return byChecksum || byEtag;
     } catch (SourceFault | Failure failed) {
       abort(upload.token());
       throw failed;
     }
+  }
+
+  private boolean hasEtagOfParts(SourceVersion version) {
+    boolean isEncrypted =
+        version.details() instanceof SourceVersion.S3 s3 && s3.encryption().isPresent();
+    return SourceAttributes.hasDigest(version) && !(isEncrypted && source.sealsEtagsOfParts());
   }
 
   private static List<SourcePart> evenly(long size) {
@@ -97,52 +98,45 @@ final class PartsCopy {
         .toList();
   }
 
-  private record Piece(int number, ByteRange range, Map<String, String> checksums) {}
+  /// @param kept the algorithm of the checksum that is stored with it
+  private record Piece(
+      int number,
+      ByteRange range,
+      SourceChecksums checksums,
+      Optional<ChecksumAlgorithm> kept,
+      CheckedBody body) {
+    Headers facts() {
+      return kept.map(algorithm -> body.checksum(algorithm).addTo(new Headers()))
+          .orElseGet(Headers::new);
+    }
+  }
 
-  private SortedMap<Integer, String> send(
-      OpenUpload upload, SourceVersion version, List<SourcePart> parts)
-      throws SourceFault, InterruptedException {
+  private static List<Piece> pieces(SourceChecksums whole, List<SourcePart> parts) {
     List<Piece> pieces = new ArrayList<>();
     long start = 0;
     for (SourcePart part : parts) {
+      SourceChecksums own = whole.ofPart(part);
+      Set<ChecksumAlgorithm> all = Sets.union(own.algorithms(), whole.algorithms());
       pieces.add(
           new Piece(
-              pieces.size() + 1, new ByteRange(start, start + part.size()), part.checksums()));
+              pieces.size() + 1,
+              new ByteRange(start, start + part.size()),
+              own,
+              all.stream().filter(one -> part.checksums().containsKey(one.name())).findFirst(),
+              new CheckedBody(part.size(), all)));
       start += part.size();
     }
-    SortedMap<Integer, String> etags = new ConcurrentSkipListMap<>();
-    try {
-      FewAtOnce.each(
-          pieces, AT_ONCE, piece -> etags.put(piece.number(), send(upload, version, piece)));
-    } catch (CompletionException wrapped) {
-      if (wrapped.getCause() instanceof SourceFault fault) {
-        throw fault;
-      }
-      throw wrapped;
-    }
-    return etags;
+    return pieces;
   }
 
   private String send(OpenUpload upload, SourceVersion version, Piece piece)
-      throws InterruptedException {
-    long size = piece.range().length();
-    try (Download download =
-        size == 0
-            ? new Download(version, Body.empty())
-            : source.open(version.ref(), Optional.of(piece.range()))) {
-      var checked = new CheckedBody(size, piece.checksums());
+      throws SourceFault, InterruptedException {
+    try (Download download = Transfers.open(source, version, piece.range)) {
+      Body body = piece.body.watching(download.body());
       UploadedPart part =
-          uploads.put(
-              caller,
-              upload,
-              piece.number(),
-              checked.watching(download.body()),
-              Optional.empty(),
-              () -> SourceAttributes.checksum(piece.checksums()));
-      checked.mustMatch();
+          uploads.put(caller, upload, piece.number, body, Optional.empty(), piece::facts);
+      piece.checksums.mustMatch(piece.body);
       return part.etag();
-    } catch (SourceFault fault) {
-      throw new CompletionException(fault);
     }
   }
 
@@ -155,7 +149,7 @@ final class PartsCopy {
             caller, UploadNames.bucketOf(path), new Uploads.Wanted(name, "", "", "", 100))) {
       if (listed instanceof Uploads.Listed.Upload open
           && open.key().equals(name)
-          && open.initiator().equals(Optional.of(INITIATOR))) {
+          && open.initiator().equals(Optional.of(Importer.NAME))) {
         abort(open.token());
       }
     }
@@ -166,25 +160,6 @@ final class PartsCopy {
       uploads.abort(caller, path, upload.text());
     } catch (Failure goneOrAway) {
       // The next copy of the name finds it, if it is still there.
-    }
-  }
-
-  /// Has all rights: that to copy was checked before, and is checked again for the manifest.
-  private record Importer(String transactionId, Instant at) implements Caller {
-    @Override
-    public void must(Effect effect, ContainerInfo container) {}
-
-    @Override
-    public void concerns(int policyIndex) {}
-
-    @Override
-    public boolean setsQuotasOf(String account) {
-      return true;
-    }
-
-    @Override
-    public Origin origin() {
-      return new Origin(EventKind.CREATED_BY_PUT, INITIATOR, "");
     }
   }
 }

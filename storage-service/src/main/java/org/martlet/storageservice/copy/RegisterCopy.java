@@ -73,7 +73,7 @@ record RegisterCopy(ClusterName local, Placed placed) {
   }
 
   /// Whether one version's retention is longer or stricter than the other's, and in no way weaker.
-  static boolean retainsMore(Headers one, Headers other) {
+  private static boolean retainsMore(Headers one, Headers other) {
     Retention a = retention(one);
     Retention b = retention(other);
     return !a.equals(b) && a.until() >= b.until() && (a.isCompliance() || !b.isCompliance());

@@ -99,8 +99,8 @@ public final class SourceAttributes {
     }
   }
 
-  /// The attribute for one of the checksums of an object or a part, if it has any.
-  static Headers checksum(Map<String, String> checksums) {
+  /// The attribute for one of the checksums of an object, if it has any.
+  private static Headers checksum(Map<String, String> checksums) {
     return checksums.entrySet().stream()
         .min(Map.Entry.comparingByKey())
         .map(
@@ -114,7 +114,7 @@ public final class SourceAttributes {
   }
 
   /// A private object needs an ACL only where the bucket's would open it.
-  private static Optional<String> acl(SourceAcl acl, ContainerInfo container) {
+  static Optional<String> acl(SourceAcl acl, ContainerInfo container) {
     String readers =
         acl.grants().stream()
             .filter(grant -> isKept(grant, container))
@@ -148,7 +148,7 @@ public final class SourceAttributes {
     boolean hasKms =
         version.details() instanceof SourceVersion.S3 s3
             && s3.encryption().filter(how -> how.startsWith("aws:kms")).isPresent();
-    return !hasKms && DIGEST.matcher(version.etag()).matches();
+    return !hasKms && !version.isJoined() && DIGEST.matcher(version.etag()).matches();
   }
 
   /// Reads a static large object's manifest into memory.

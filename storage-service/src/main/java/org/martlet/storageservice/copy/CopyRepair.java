@@ -1,0 +1,126 @@
+package org.martlet.storageservice.copy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.remote.Download;
+import org.martlet.remote.SourceFault;
+import org.martlet.remote.SourceVersion;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.copy.Placing.Placed;
+import org.martlet.storageservice.object.ForeignWrites;
+import org.martlet.storageservice.object.ForeignWrites.Slot;
+import org.martlet.storageservice.object.Found;
+import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.seal.Encryption;
+
+/// Brings the bytes of a copy that is here without them. Its id, date and locks stay, and so does
+/// all that clients have set on it.
+///
+/// - Source: `docs/adr/0069-imports-keep-their-bytes.md`.
+record CopyRepair(ClusterName local, Placed placed) {
+  /// @param isThorough whether to look for the parts that a ledger keeps, too
+  Copied run(boolean isThorough) throws SourceFault, InterruptedException {
+    if (!placed.held().isCopy()) {
+      return Copied.NOTHING;
+    }
+    Headers here = local.attributes(placed.id());
+    if (Attributes.isMadeOfParts(here)) {
+      return isThorough || !here.contains(Attributes.UPLOAD_LEDGER) ? refill() : Copied.NOTHING;
+    }
+    boolean isEmpty = here.getOr("Content-Length", "").equals("0");
+    return isEmpty && placed.id().isNull() && placed.isPresent() && describe().size() > 0
+        ? replace()
+        : Copied.NOTHING;
+  }
+
+  private SourceVersion describe() throws SourceFault {
+    return local.source().describe(placed.version().in(local.of().bucket()));
+  }
+
+  /// Stores missing parts under their old names. The manifest has the MD5 of each, and stays.
+  private Copied refill() throws SourceFault, InterruptedException {
+    List<StoredSegments.Named> lacking = StoredSegments.of(local, placed).lacking();
+    if (lacking.isEmpty()) {
+      return Copied.NOTHING;
+    }
+    SourceVersion version = describe();
+    Found whole =
+        local
+            .served(local.path(), Optional.of(placed.id()))
+            .orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
+    if (!whole.attributes().getOr(Attributes.SLO_ETAG, "").equals(version.etag())) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "Its parts are gone, and the source has other content now. Upload it with a client, or delete it here.");
+    }
+    try {
+      Transfers.each(lacking, part -> store(part, version, whole));
+    } catch (Failure failure) {
+      throw Transfers.inTermsOfSource(failure);
+    }
+    return Copied.one(lacking.stream().mapToLong(part -> part.range().length()).sum(), Set.of())
+        .with(ContentCounts.REPAIRED);
+  }
+
+  private void store(StoredSegments.Named part, SourceVersion version, Found whole)
+      throws SourceFault, InterruptedException {
+    Headers attributes = Headers.of("Content-Type", part.entry().contentType());
+    Optional.ofNullable(whole.attributes().get(Attributes.STORAGE_CLASS))
+        .ifPresent(name -> attributes.set(Attributes.STORAGE_CLASS, name));
+    NewObject object =
+        new NewObject(attributes, Optional.of(part.entry().hash()), false)
+            .encrypted(whole.isEncrypted() ? whole.encryption() : Encryption.BY_DEFAULT)
+            .inScopeOf(local.path());
+    try (Download download = Transfers.open(local.source(), version, part.range())) {
+      local
+          .cluster()
+          .objects()
+          .write(new Importer(local.caller()), part.path(), object, download.body());
+    }
+  }
+
+  /// The new copy goes just above the empty one, and so below all writes and metadata of clients.
+  private Copied replace() throws SourceFault, InterruptedException {
+    Slot slot = at(ForeignClock.above(placed.clock(), placed.clock()));
+    return new BodyCopy(local, placed.version(), slot, (object, body) -> put(slot, object, body))
+        .run()
+        .with(ContentCounts.REPAIRED);
+  }
+
+  /// Tags and ACLs belong to a body. The new one has them from the start, and then gets their
+  /// clocks, which tell that a client has set them.
+  private Stored put(Slot slot, NewObject object, Body body) throws InterruptedException {
+    ObjectHead old = look();
+    List<Register> kept =
+        Register.OF_CLIENTS.stream().filter(kind -> RegisterCopy.isSetByClient(old, kind)).toList();
+    Headers attributes = object.attributes().copy();
+    kept.forEach(kind -> attributes.set(kind.header(), old.register(kind)));
+    ForeignWrites writes = local.cluster().writes();
+    Stored stored = writes.put(local.caller(), slot, object.with(attributes, object.etag()), body);
+    ObjectHead now = look();
+    if (now.data().equals(slot.clock())) {
+      for (Register kind : kept) {
+        writes.setAsOf(local.caller(), at(old.registerClock(kind)), now, kind, old.register(kind));
+      }
+    }
+    return stored;
+  }
+
+  private ObjectHead look() throws InterruptedException {
+    return local.cluster().writes().look(local.caller(), local.path(), Optional.of(VersionId.NULL));
+  }
+
+  private Slot at(Timestamp clock) {
+    return new Slot(local.path(), local.of(), clock, false);
+  }
+}
