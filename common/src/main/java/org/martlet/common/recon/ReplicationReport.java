@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -33,7 +32,7 @@ public record ReplicationReport(
     List<RepairStatus> repairs,
     List<Service> services,
     @OrEmpty long waitingPartBytes,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<KeptParts> keptParts) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable KeptParts keptParts) {
   public static final String PATH = "/recon/martlet/replication";
 
   /// Asks for a report whose lists are empty. Older releases ignore the query, and send all.

@@ -47,7 +47,8 @@ record ClueReading(Survey survey, Cluster cluster) {
   private Map<String, ReplicationReport.KeptParts> keptParts() {
     Map<String, ReplicationReport.KeptParts> found = new TreeMap<>();
     for (Endpoint server : survey.firsts()) {
-      survey.replication(server).keptParts().ifPresent(kept -> found.put(server.toString(), kept));
+      Optional.ofNullable(survey.replication(server).keptParts())
+          .ifPresent(kept -> found.put(server.toString(), kept));
     }
     return found;
   }

@@ -33,7 +33,7 @@ final class BackgroundJson {
         status.repairs(),
         service.serviceStatus().stream().map(BackgroundJson::service).toList(),
         service.waitingPartBytes(),
-        service.keptParts());
+        service.keptParts().orElse(null));
   }
 
   static ReplicationReport ofRings(BackgroundService service) {
@@ -45,7 +45,7 @@ final class BackgroundJson {
         List.of(),
         List.of(),
         0,
-        Optional.empty());
+        null);
   }
 
   private static Map<String, ReplicationReport.RingState> rings(BackgroundService service) {
