@@ -40,8 +40,9 @@ record Destination(Import run, Target target) {
     if (relation == Relation.ENDED) {
       run.warn(
           run.bucketSubject(name),
-          "its import has ended. Only --again opens it again, which may bring back what was deleted here");
+          "its import has ended, so a run only repairs objects that lack bytes. Only --again opens it again, which may bring back what was deleted here");
       if (!run.options().again()) {
+        run.leaveEnded(name);
         return false;
       }
     }

@@ -1,5 +1,6 @@
 package org.martlet.cli.declare;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ final class Import {
   private final Origin origin;
   private final ImportRecord record;
   private final Set<String> given = new HashSet<>();
+  private final List<String> ended = new ArrayList<>();
 
   /// @param root MinIO's root user, whom no archive names
   /// @param again whether to create what an earlier import has created, and is gone
@@ -75,6 +77,15 @@ final class Import {
 
   ImportRecord record() {
     return record;
+  }
+
+  void leaveEnded(String bucket) {
+    ended.add(bucket);
+  }
+
+  /// The buckets that stay closed, because their import has ended.
+  List<String> ended() {
+    return List.copyOf(ended);
   }
 
   void warn(String subject, String text) {

@@ -36,6 +36,7 @@ public final class SourcePlan {
   private final Plan plan;
   private final List<Import> runs = new ArrayList<>();
   private final List<Pair> pairs = new ArrayList<>();
+  private final List<Pair> ended = new ArrayList<>();
   private final List<String> summary = new ArrayList<>();
   private final Set<String> unmatched = new TreeSet<>();
 
@@ -172,11 +173,8 @@ public final class SourcePlan {
       RemoteApi source = new RemoteApi(api, remote, there);
       List<String> names = source.buckets(this::isWanted);
       if (options.buckets.isEmpty() || !names.isEmpty()) {
-        pair(
-            source,
-            here,
-            new ImportFromSwift(into(here, Optional.empty(), Import.Origin.SWIFT), source)
-                .plan(names));
+        Import run = into(here, Optional.empty(), Import.Origin.SWIFT);
+        pair(source, run, new ImportFromSwift(run, source).plan(names));
       }
     }
   }
@@ -204,7 +202,7 @@ public final class SourcePlan {
             Import.Origin.S3);
     List<String> names =
         new ImportFromS3(run, source, about.kind()).plan(source.buckets(this::isWanted));
-    pair(source, run.account(), names);
+    pair(source, run, names);
     if (people.isPresent()) {
       warn(
           "its own secret stays sealed. If programs use the key "
@@ -232,9 +230,11 @@ public final class SourcePlan {
   }
 
   /// The summary names an account's users: it may be a stranger's, with the name of the source's.
-  private void pair(RemoteApi source, String account, List<String> names) throws Refused {
+  private void pair(RemoteApi source, Import run, List<String> names) throws Refused {
+    String account = run.account();
     String storage = plan.account(account).storageName();
     names.forEach(name -> pairs.add(new Pair(source.account(), name, storage, name)));
+    run.ended().forEach(name -> ended.add(new Pair(source.account(), name, storage, name)));
     List<String> users =
         Stream.concat(
                 api.users(account).stream().map(user -> user.user()),
@@ -281,5 +281,10 @@ public final class SourcePlan {
 
   public List<Pair> buckets() {
     return List.copyOf(pairs);
+  }
+
+  /// Those that are left out of [#buckets], because their import has ended.
+  public List<Pair> ended() {
+    return List.copyOf(ended);
   }
 }

@@ -29,6 +29,7 @@ import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.jobs.ImportRequests;
 import org.martlet.proxyserver.jobs.ImportRequests.BucketsAfter;
 import org.martlet.proxyserver.jobs.ImportRequests.OfRemote;
+import org.martlet.storageservice.container.BucketImport;
 
 /// The operations on one remote's import, with their pages.
 record ImportApi(UserApi proxy, String remote) {
@@ -36,13 +37,16 @@ record ImportApi(UserApi proxy, String remote) {
   private static final Duration LINE = Duration.ofSeconds(10);
   private static final int MAX_REQUEST_BYTES = 60_000;
 
-  void open(List<BucketPair> pairs, boolean attach) throws Refused {
-    var opening = new ImportRequests.Opening(pairs, attach);
+  /// @param state `ENDED` only asks for their repair
+  void open(List<BucketPair> pairs, BucketImport.State state) throws Refused {
+    var opening =
+        new ImportRequests.Opening(
+            pairs, state == BucketImport.State.ATTACHED, state == BucketImport.State.ENDED);
     if (pairs.size() > RemoteImport.MAX_BUCKETS
         || (pairs.size() > 1 && Json.bytes(opening).length > MAX_REQUEST_BYTES)) {
-      open(pairs.subList(0, pairs.size() / 2), attach);
-      open(pairs.subList(pairs.size() / 2, pairs.size()), attach);
-    } else {
+      open(pairs.subList(0, pairs.size() / 2), state);
+      open(pairs.subList(pairs.size() / 2, pairs.size()), state);
+    } else if (!pairs.isEmpty()) {
       proxy.call(ImportRequests.OPEN, new OfRemote(remote), opening);
     }
   }

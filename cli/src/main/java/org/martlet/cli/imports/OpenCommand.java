@@ -3,6 +3,7 @@ package org.martlet.cli.imports;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.martlet.cli.declare.SourcePlan;
 import org.martlet.cli.terminal.Confirmation;
 import org.martlet.cli.user.ApiCommand;
@@ -10,7 +11,9 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.jobs.imports.BucketPair;
 import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.jobs.imports.Limits;
+import org.martlet.jobs.imports.Purpose;
 import org.martlet.jobs.imports.Selection;
+import org.martlet.storageservice.container.BucketImport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +30,7 @@ abstract class OpenCommand extends ImportSubcommand {
       description = "Do not ask.")
   private boolean yes;
 
-  /// @return the buckets; empty if none was opened
+  /// @return the buckets; empty if none was opened, or is to be repaired
   final Optional<Selection> open(ImportApi api, boolean attach, PrintWriter out) throws Refused {
     SourcePlan plan = SourcePlan.read(api.proxy(), api.remote(), options);
     plan.show(out, err());
@@ -42,19 +45,23 @@ abstract class OpenCommand extends ImportSubcommand {
     plan.carryOut(out);
     if (plan.buckets().isEmpty()) {
       out.println("There is no bucket to import.");
-      return Optional.empty();
     }
+    List<SourcePlan.Pair> ended = attach ? List.of() : plan.ended();
     api.open(
-        plan.buckets().stream()
-            .map(
-                pair ->
-                    new BucketPair(
-                        pair.sourceAccount(), pair.sourceBucket(), pair.account(), pair.bucket()))
-            .toList(),
-        attach);
-    return plan.buckets().stream()
+        pairs(plan.buckets()), attach ? BucketImport.State.ATTACHED : BucketImport.State.COPYING);
+    api.open(pairs(ended), BucketImport.State.ENDED);
+    return Stream.concat(plan.buckets().stream(), ended.stream())
         .map(pair -> new Selection(pair.account(), List.of(pair.bucket())))
         .reduce(Selection::and);
+  }
+
+  private static List<BucketPair> pairs(List<SourcePlan.Pair> planned) {
+    return planned.stream()
+        .map(
+            pair ->
+                new BucketPair(
+                    pair.sourceAccount(), pair.sourceBucket(), pair.account(), pair.bucket()))
+        .toList();
   }
 
   @Command(
@@ -62,7 +69,7 @@ abstract class OpenCommand extends ImportSubcommand {
       mixinStandardHelpOptions = true,
       description = {
         "Show the plan, create users and buckets, and copy and check all objects.",
-        "Repeat it to catch up. It never writes to the source, and overwrites nothing that a client has stored here. The cluster goes on copying if the command ends."
+        "Repeat it to catch up, or to repair imported objects that lack bytes. It never writes to the source, and overwrites nothing that a client has stored here. The cluster goes on copying if the command ends."
       },
       footer = {"", CODES})
   static final class RunCommand extends OpenCommand {
@@ -79,8 +86,11 @@ abstract class OpenCommand extends ImportSubcommand {
         return;
       }
       ImportStatus status = api.copy(opened.get(), given);
+      boolean isOpen = status.purpose() != Purpose.REPAIR_ENDED;
       out.println(
-          "The cluster is copying. "
+          (isOpen
+                  ? "The cluster is copying. "
+                  : "The cluster is looking for imported objects that lack bytes. ")
               + (noWait ? api.howToFollow() : "It goes on if you end this command."));
       out.flush();
       if (!noWait) {
@@ -88,10 +98,12 @@ abstract class OpenCommand extends ImportSubcommand {
         out.print(ImportSheet.of(status));
         out.flush();
         api.mustBeComplete(status);
-        out.println(
-            "Repeat this to catch up. The import stays open, and lifecycle rules rest, until 'martlet import finish "
-                + api.remote()
-                + "'.");
+        if (isOpen) {
+          out.println(
+              "Repeat this to catch up. The import stays open, and lifecycle rules rest, until 'martlet import finish "
+                  + api.remote()
+                  + "'.");
+        }
       }
     }
   }

@@ -77,6 +77,10 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
     return count.after.isEmpty() && ranges.next == count.ranges && ranges.open.isEmpty();
   }
 
+  boolean hasSucceeded() {
+    return isDone() && ranges.tally.problems() == 0;
+  }
+
   boolean hasWork() {
     return !pace.paused && !isDone();
   }
@@ -90,8 +94,7 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
       Selection failed = found.bucketsWithProblems().orElse(pass.selection);
       return Optional.of(pass.doubted.map(failed::and).orElse(failed));
     }
-    boolean hasPassed =
-        pass.purpose.verifies() && isDone() && !pass.outdated && found.problems() == 0;
+    boolean hasPassed = pass.purpose.verifies() && hasSucceeded() && !pass.outdated;
     return pass.doubted.filter(some -> !(hasPassed && pass.selection.covers(some)));
   }
 

@@ -95,6 +95,7 @@ public record ImportStatus(
   public String activity() {
     return switch (purpose) {
       case COPY, REPAIR -> hasEnded() ? "copied" : "copying";
+      case REPAIR_ENDED -> hasEnded() ? "repaired" : "repairing";
       case VERIFY -> hasEnded() ? "verified" : "verifying";
       case VERIFY_BYTES -> (hasEnded() ? "verified" : "verifying") + " byte by byte";
       case END -> "ended";

@@ -41,7 +41,7 @@ record ImportStore(SmallObjects objects, String remote, InstantSource clock) {
     return document(JOBS + remote, ImportJob.class)
         .expiring(
             job ->
-                job.pass().purpose() == Purpose.END && job.isDone()
+                job.pass().purpose().isAfterEnd() && job.hasSucceeded()
                     ? Optional.of(clock.instant().plus(KEPT))
                     : Optional.empty());
   }
@@ -92,13 +92,17 @@ record ImportStore(SmallObjects objects, String remote, InstantSource clock) {
   }
 
   /// A page of `ACCOUNT/BUCKET`. Every open bucket is among them; its own record tells whether it
-  /// is.
+  /// is. One whose import has ended waits for a repair.
   List<String> buckets(String after) throws InterruptedException {
     return below(bucket(""), after, PAGE);
   }
 
   void add(ObjectPath bucket) throws InterruptedException {
     objects.write(bucket(key(bucket)), new byte[0], Optional.empty());
+  }
+
+  boolean has(ObjectPath bucket) throws InterruptedException {
+    return objects.read(bucket(key(bucket))).isPresent();
   }
 
   void remove(ObjectPath bucket) throws InterruptedException {

@@ -35,7 +35,7 @@ record ListedImport(RemoteImport of, ImportStatus seen) implements ListedJob {
     if (!seen.waiting().isEmpty()) {
       return seen.waiting();
     }
-    boolean isOpen = seen.hasEnded() && seen.purpose() != Purpose.END;
+    boolean isOpen = seen.hasEnded() && !seen.purpose().isAfterEnd();
     return seen.tally().findings().stream()
         .findFirst()
         .map(Finding::inWords)

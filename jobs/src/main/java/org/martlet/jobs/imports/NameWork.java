@@ -59,7 +59,8 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
   boolean mayHaveParts(SourceName name) {
     try {
       Source.Api api = sides.source(name.of()).api();
-      return name.versions().stream().anyMatch(version -> NameCopy.mayHaveParts(version, api));
+      return !name.isWhole()
+          || name.versions().stream().anyMatch(version -> NameCopy.mayHaveParts(version, api));
     } catch (SourceFault unknown) {
       return true;
     }
@@ -122,7 +123,7 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
   }
 
   private Tally attempt(SourceName name, Attempt attempt) throws InterruptedException {
-    for (int made = 1; sides.open(name.of().remote(), name.bucket()).isPresent(); made++) {
+    for (int made = 1; isWanted(name); made++) {
       throttle.check();
       try {
         return attempt.with(new PacedSource(sides.source(name.of()), throttle));
@@ -149,6 +150,14 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
       }
     }
     return Tally.ZERO;
+  }
+
+  /// False if the bucket was deleted, or its import has ended, since the name was listed.
+  private boolean isWanted(SourceName name) {
+    return sides
+        .known(name.of().remote(), name.bucket())
+        .filter(now -> now.isOpen() || !name.of().isOpen())
+        .isPresent();
   }
 
   private boolean mayPass(Exception problem, SourceName name) throws InterruptedException {

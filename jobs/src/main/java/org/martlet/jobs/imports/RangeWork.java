@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.Run;
 import org.martlet.remote.Source;
@@ -116,8 +117,9 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   public void visit(SourceName name) throws InterruptedException {
     work.throttle().check();
     // Rows show no locks.
-    if (pass.purpose() == Purpose.COPY && !name.of().lockable() && before.has(name)) {
-      add(listed(name));
+    if (!name.of().isOpen()
+        || (pass.purpose() == Purpose.COPY && !name.of().lockable() && before.has(name))) {
+      add(repaired(name));
     } else {
       Amount moved =
           pass.purpose().verifies() && !pass.readsAllOf(name.bucket())
@@ -130,18 +132,15 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     }
   }
 
-  /// A name whose rows are here. They do not show whether its parts are.
-  private Future<Step> listed(SourceName name) throws InterruptedException {
-    Tally seen = Tally.of(name.amount());
+  /// For a name that is not copied. Rows do not show whether its parts are here.
+  private Future<Step> repaired(SourceName name) throws InterruptedException {
+    Function<Tally, Step> step =
+        tally -> new Step(name.position(), Tally.of(name.amount()).plus(tally), Optional.empty());
+    boolean isThorough = pass.purpose() != Purpose.COPY;
     return work.mayHaveParts(name)
         ? work.throttle()
-            .start(
-                name.amount(),
-                threads,
-                () ->
-                    new Step(
-                        name.position(), seen.plus(work.repair(name, false)), Optional.empty()))
-        : CompletableFuture.completedFuture(new Step(name.position(), seen, Optional.empty()));
+            .start(name.amount(), threads, () -> step.apply(work.repair(name, isThorough)))
+        : CompletableFuture.completedFuture(step.apply(Tally.ZERO));
   }
 
   @Override

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.BucketImport;
@@ -65,10 +66,55 @@ public final class RemoteImport {
               mustNotBeAttached(pair.path());
             }
             store.add(pair.path());
+            boolean hadEnded =
+                sides.known(store.remote(), pair.path()).filter(of -> !of.isOpen()).isPresent();
             sides.begin(store.remote(), pair, state);
+            if (hadEnded) {
+              // A pass that has just ended may have taken it for a repaired one.
+              store.add(pair.path());
+            }
           });
     } finally {
       store.update(outdate);
+    }
+  }
+
+  /// Has the next copy repair buckets whose import has ended. They stay closed to new objects.
+  public void repair(List<BucketPair> pairs) throws InterruptedException {
+    FewAtOnce.each(
+        pairs,
+        AT_ONCE,
+        pair -> {
+          if (sides.known(store.remote(), pair.path()).isEmpty()) {
+            throw new Failure(
+                Failure.Kind.MISSING,
+                "The bucket %s was not imported from %s.".formatted(pair.bucket(), store.remote()));
+          }
+          store.add(pair.path());
+        });
+  }
+
+  /// Takes those of [#repair] off the list.
+  void forgetRepaired(Selection selection) throws InterruptedException {
+    for (List<String> page = store.buckets("");
+        !page.isEmpty();
+        page = store.buckets(page.getLast())) {
+      FewAtOnce.each(
+          selected(page, selection),
+          AT_ONCE,
+          bucket -> {
+            if (sides.known(store.remote(), bucket).filter(of -> !of.isOpen()).isPresent()) {
+              forget(bucket);
+            }
+          });
+    }
+  }
+
+  private void forget(ObjectPath bucket) throws InterruptedException {
+    store.remove(bucket);
+    // Somebody may have opened it again meanwhile.
+    if (sides.open(store.remote(), bucket).isPresent()) {
+      store.add(bucket);
     }
   }
 
@@ -114,11 +160,16 @@ public final class RemoteImport {
 
   /// One of the open buckets, as `ACCOUNT/BUCKET`.
   Optional<String> anyOpen(Selection selection) throws InterruptedException {
+    return any(selection, BucketImport::isOpen);
+  }
+
+  private Optional<String> any(Selection selection, Predicate<BucketImport> wanted)
+      throws InterruptedException {
     for (List<String> page = store.buckets("");
         !page.isEmpty();
         page = store.buckets(page.getLast())) {
       for (ObjectPath bucket : selected(page, selection)) {
-        if (sides.open(store.remote(), bucket).isPresent()) {
+        if (sides.known(store.remote(), bucket).filter(wanted).isPresent()) {
           return Optional.of(ImportStore.key(bucket));
         }
       }
@@ -143,14 +194,17 @@ public final class RemoteImport {
   @CanIgnoreReturnValue
   public ImportStatus start(Purpose purpose, Selection selection, Limits.LimitChange limits)
       throws InterruptedException {
-    if (anyOpen(selection).isEmpty()) {
+    if (any(selection, of -> of.isOpen() || purpose.copies()).isEmpty()) {
       throw new Failure(
           Failure.Kind.MISSING,
           "No such bucket is being imported from %s. Begin with 'martlet import run'."
               .formatted(store.remote()));
     }
+    Purpose whileOpen = purpose == Purpose.REPAIR_ENDED ? Purpose.REPAIR : purpose;
+    Purpose fitting =
+        purpose.copies() && anyOpen(Selection.ALL).isEmpty() ? Purpose.REPAIR_ENDED : whileOpen;
     ImportJob job =
-        store.update(old -> Optional.of(next(old, purpose, selection, limits))).orElseThrow();
+        store.update(old -> Optional.of(next(old, fitting, selection, limits))).orElseThrow();
     wake.run();
     return ImportStatus.of(store, job);
   }
@@ -283,16 +337,7 @@ public final class RemoteImport {
         open.buckets,
         AT_ONCE,
         bucket -> sides.change(bucket.names.path(), BucketImport.State.ENDED));
-    FewAtOnce.each(
-        selected(page, selection),
-        AT_ONCE,
-        bucket -> {
-          store.remove(bucket);
-          // Somebody may have opened it again meanwhile.
-          if (sides.open(store.remote(), bucket).isPresent()) {
-            store.add(bucket);
-          }
-        });
+    FewAtOnce.each(selected(page, selection), AT_ONCE, this::forget);
     if (open.next.isEmpty()) {
       store.update(
           old ->

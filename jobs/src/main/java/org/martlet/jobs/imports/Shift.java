@@ -91,8 +91,7 @@ final class Shift {
   private boolean step() throws InterruptedException {
     throttle.check();
     try {
-      Optional<ImportJob> found =
-          store.job().read().filter(job -> job.pass().number() == pass.number() && job.hasWork());
+      Optional<ImportJob> found = store.job().read().filter(job -> isOfPass(job) && job.hasWork());
       if (found.isEmpty()) {
         return false;
       }
@@ -231,10 +230,26 @@ final class Shift {
   }
 
   private void close(long number, Tally result) throws InterruptedException {
-    Optional<ImportJob> job = store.update(pass.number(), now -> now.closing(number, result));
+    Optional<ImportJob> job =
+        store.update(old -> closing(old, number, result)).filter(this::isOfPass);
     if (job.filter(now -> isReported(result, now.ranges().tally())).isEmpty()) {
       store.objects().delete(store.range(pass.number(), number).name());
     }
+  }
+
+  private Optional<ImportJob> closing(Optional<ImportJob> old, long number, Tally result)
+      throws InterruptedException {
+    Optional<ImportJob> next =
+        old.filter(this::isOfPass).flatMap(job -> job.closing(number, result));
+    if (pass.purpose().copies() && next.filter(ImportJob::hasSucceeded).isPresent()) {
+      // Before the end shows, after which a command may ask for the next repair.
+      new RemoteImport(store, sides, this::wake).forgetRepaired(pass.selection());
+    }
+    return next;
+  }
+
+  private boolean isOfPass(ImportJob job) {
+    return job.pass().number() == pass.number();
   }
 
   private static boolean isReported(Tally range, Tally all) {

@@ -72,7 +72,7 @@ record SourceWalk(
         Optional.of(VersionMarker.after(start.name())).filter(marker -> !isOver(start));
     try {
       while (next.isPresent()) {
-        Optional<BucketImport> of = sides.open(store.remote(), bucket);
+        Optional<BucketImport> of = importOf(bucket);
         // Until an attached bucket starts, its source has writers, whom copies would hide.
         if (of.isEmpty()
             || (pass.purpose().copies() && of.get().state() == BucketImport.State.ATTACHED)) {
@@ -101,6 +101,15 @@ record SourceWalk(
       }
       visitor.refused(new Position(start.bucket(), names.previous), fault);
     }
+  }
+
+  /// Empty if the pass has nothing to do there.
+  private Optional<BucketImport> importOf(ObjectPath bucket) throws InterruptedException {
+    Optional<BucketImport> known = sides.known(store.remote(), bucket);
+    boolean isDue =
+        known.isPresent()
+            && (known.get().isOpen() || (pass.purpose().copies() && store.has(bucket)));
+    return isDue ? known : Optional.empty();
   }
 
   /// Puts the versions of each name together, across pages.

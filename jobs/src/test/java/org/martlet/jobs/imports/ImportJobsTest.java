@@ -349,6 +349,24 @@ class ImportJobsTest {
   }
 
   @Test
+  void aRepairAfterTheEndAddsNoObjectAndLeavesOnlyItsJob() throws Exception {
+    fill("a", 3);
+    put("a", "parts", "null", 2).inParts(1, 1);
+    put("a", "long", "oldest", 2).inParts(1, 1);
+    IntStream.range(0, 1100).forEach(n -> put("a", "long", "v" + n, 1));
+    old.cancel(Selection.ALL, "");
+
+    old.repair(List.of(new BucketPair("", "a", "AUTH_a", "a")));
+    assertThatThrownBy(() -> begin(Purpose.VERIFY)).hasMessageContaining("No such bucket");
+    assertThat(pass(Purpose.COPY).activity()).isEqualTo("repaired");
+
+    assertThat(sides.repairs).containsExactlyInAnyOrder("parts", "long");
+    assertThat(sides.copies).hasValue(0);
+    assertThat(operator.useOf("old")).isEmpty();
+    Waiting.await("the removal of the records", () -> objects.all.size() == 1);
+  }
+
+  @Test
   void anAttachedBucketIsCopiedOnlyAfterItsStart() throws Exception {
     put("a", "name", "null", 1);
     old.open(List.of(new BucketPair("", "a", "AUTH_a", "a")), BucketImport.State.ATTACHED);

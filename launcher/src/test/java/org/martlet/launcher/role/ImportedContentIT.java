@@ -280,13 +280,19 @@ class ImportedContentIT extends ImportCase {
       copy(name);
       assertThat(compare(name, Depth.Fixed.RECORD).kind()).as(name).isEqualTo(Kind.EQUAL);
     }
+    var segment =
+        source.bucket(bucket.container()).put("segment", "null", OLD, BODY.getBytes(UTF_8));
+    segment.unserved = true;
     assertCompares("static", Kind.UNSERVED);
+    assertCompares("dynamic", Kind.UNSERVED);
 
-    source.bucket(bucket.container()).put("segment", "null", OLD, BODY.getBytes(UTF_8));
+    segment.unserved = false;
     assertReferrers(Kind.MISSING);
     put("segment", "null", OLD, BODY);
     copy("segment");
     assertReferrers(Kind.EQUAL);
+    dynamic.followed.body[1]++;
+    assertThat(compare("dynamic", new ByteSample()).content().damaged()).isOne();
     send("DELETE", bucket + "/segment", "");
     assertReferrers(Kind.CHANGED_HERE);
   }

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.jobs;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +57,7 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
               "POST /imports/{remote}/buckets",
               Right.OPERATOR,
               "import:Open",
-              "Opens up to 100 existing buckets for an import, or attaches them.")
+              "Opens up to 100 existing buckets for an import, or attaches them. With `repair`, those whose import has ended stay closed, and the next copy only brings the bytes that their objects lack.")
           .with(OfRemote.class)
           .takes(Opening.class);
   public static final Operation<OfRemote, CopyOrder, ImportStatus> COPY =
@@ -101,7 +102,10 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
   /// @param last empty before the first pass
   public record ImportState(Optional<ImportStatus> last) {}
 
-  public record Opening(List<BucketPair> buckets, @OrEmpty boolean attach) {}
+  public record Opening(
+      List<BucketPair> buckets,
+      @OrEmpty boolean attach,
+      @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean repair) {}
 
   public record CopyOrder(Optional<Selection> selection, Optional<LimitChange> limits) {}
 
@@ -182,8 +186,15 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
         < pairs.size()) {
       throw ApiException.badRequest("A bucket can have only one source.");
     }
-    changed(call, call.parameters().remote)
-        .open(pairs, given.attach ? BucketImport.State.ATTACHED : BucketImport.State.COPYING);
+    if (given.attach && given.repair) {
+      throw ApiException.badRequest("Give either attach or repair.");
+    }
+    RemoteImport one = changed(call, call.parameters().remote);
+    if (given.repair) {
+      one.repair(pairs);
+    } else {
+      one.open(pairs, given.attach ? BucketImport.State.ATTACHED : BucketImport.State.COPYING);
+    }
     return None.NONE;
   }
 

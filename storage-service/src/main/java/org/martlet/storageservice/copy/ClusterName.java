@@ -27,6 +27,7 @@ import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.object.ReadThrough;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.seal.Seals;
 
@@ -84,7 +85,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
     return opened.getOr(Attributes.FOREIGN_ETAG, "");
   }
 
-  /// What a client's HEAD shows; empty if the object, or what it stands for, is missing.
+  /// What a client's HEAD shows; empty if the object, or what it stands for, is not stored here.
   Optional<Found> served(ObjectPath object, Optional<VersionId> version)
       throws InterruptedException {
     try {
@@ -96,7 +97,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
                   object,
                   Reading.head().withVersion(version).withoutCustomerKey());
       found.discard();
-      return Optional.of(found);
+      return Optional.of(found).filter(any -> !ReadThrough.isFromSource(found));
     } catch (Failure failure) {
       if (failure instanceof KeyFailure
           || (failure.kind() != Failure.Kind.MISSING && failure.kind() != Failure.Kind.CONFLICT)) {

@@ -6,6 +6,7 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.remote.ObjectRef;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
@@ -50,18 +51,27 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
       SourceVersion there =
           local.source().api() == Source.Api.S3
               ? stored
-              : local.source().describe(stored.ref().following(Optional.empty()));
+              : local.source().describe(plain(Optional.empty()));
       return compare(there, depth).with(ContentCounts.HEAD);
     } catch (SourceFault fault) {
-      // Swift answers 409 for a static link whose target has changed.
-      if (refers()
-          && (fault.kind() == SourceFault.Kind.NO_SUCH_KEY
-              || fault.kind() == SourceFault.Kind.REFUSED)) {
+      if (refers() && fault.kind() == SourceFault.Kind.NO_SUCH_KEY) {
         return Comparison.EQUAL.noting(
-            "The source does not serve the content of some symlinks or dynamic large objects. Only their own attributes were compared.");
+            "Some symlinks or dynamic large objects lead nowhere at the source. Only their own attributes were compared.");
+      }
+      // The target may be another account's, or have another ETag than a static link wants.
+      if (here.contains(Attributes.SYMLINK_TARGET) && fault.kind() == SourceFault.Kind.REFUSED) {
+        return new Comparison(
+            Kind.UNSERVED, "The source does not serve its target: " + fault.getMessage());
       }
       throw fault;
     }
+  }
+
+  /// With `version-id=null`, Swift follows no symlink into a container with versions.
+  private ObjectRef plain(Optional<String> etag) {
+    boolean isByName = refers() && placed.id().isNull() && placed.version().latest();
+    return (isByName ? ObjectRef.current(stored.bucket(), stored.name()) : stored.ref())
+        .following(etag);
   }
 
   private boolean refers() {
@@ -71,7 +81,7 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
   private Comparison compare(SourceVersion there, Depth depth)
       throws SourceFault, InterruptedException {
     Optional<Found> ours = local.served(local.path(), Optional.of(placed.id()));
-    if (ours.isEmpty()) {
+    if (ours.isEmpty() || new Referents(local).areReadThrough(here)) {
       return explained(new Comparison(Kind.MISSING, "A HEAD does not find it here."));
     }
     Headers head = ours.get().attributes();
@@ -91,10 +101,7 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
       return explained(new Comparison(Kind.DIFFERENT, "It differs in: etag."));
     }
     ByteCheck bytes =
-        new ByteCheck(
-            local,
-            placed.id(),
-            stored.ref().following(Optional.of(there.etag()).filter(any -> hasSize)));
+        new ByteCheck(local, placed.id(), plain(Optional.of(there.etag()).filter(any -> hasSize)));
     ContentCounts read =
         switch (depth) {
           case ByteSample sample ->
@@ -112,7 +119,7 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
   }
 
   private Comparison explained(Comparison difference) throws SourceFault, InterruptedException {
-    return refers() ? new Referents(local).explain(here) : difference;
+    return refers() ? new Referents(local).explain(here, difference) : difference;
   }
 
   private boolean isIn(ByteSample sample) throws InterruptedException {

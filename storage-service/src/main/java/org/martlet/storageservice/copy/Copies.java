@@ -18,10 +18,12 @@ import org.martlet.storageservice.policy.Action;
 /// What copies from other stores need of this cluster.
 ///
 /// @param objects with all layers
+/// @param unmetered below quotas, for the parts of a manifest that counts them already
 public record Copies(
     Containers containers,
     ForeignWrites writes,
     Objects objects,
+    Objects unmetered,
     Uploads uploads,
     Pins pins,
     InstantSource clock) {

@@ -14,6 +14,8 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.Download;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
+import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.copy.Placing.Placed;
 import org.martlet.storageservice.object.ForeignWrites;
@@ -28,6 +30,9 @@ import org.martlet.storageservice.seal.Encryption;
 ///
 /// - Source: `docs/adr/0069-imports-keep-their-bytes.md`.
 record CopyRepair(ClusterName local, Placed placed) {
+  static final String CHANGED_SINCE =
+      "It lacks its bytes, and the source has changed it since its copy. Upload it with a client, or delete it here.";
+
   /// @param isThorough whether to look for the parts that a ledger keeps, too
   Copied run(boolean isThorough) throws SourceFault, InterruptedException {
     if (!placed.held().isCopy()) {
@@ -37,10 +42,21 @@ record CopyRepair(ClusterName local, Placed placed) {
     if (Attributes.isMadeOfParts(here)) {
       return isThorough || !here.contains(Attributes.UPLOAD_LEDGER) ? refill() : Copied.NOTHING;
     }
-    boolean isEmpty = here.getOr("Content-Length", "").equals("0");
-    return isEmpty && placed.id().isNull() && placed.isPresent() && describe().size() > 0
-        ? replace()
-        : Copied.NOTHING;
+    if (!placed.id().isNull() || !isEmpty(here) || !hasJoinedContent(describe())) {
+      return Copied.NOTHING;
+    }
+    if (!placed.isPresent()) {
+      throw new Failure(Failure.Kind.INVALID, CHANGED_SINCE);
+    }
+    return replace();
+  }
+
+  static boolean isEmpty(Headers here) {
+    return here.getOr("Content-Length", "").equals("0");
+  }
+
+  static boolean hasJoinedContent(SourceVersion version) {
+    return version.isJoined() && version.size() > 0;
   }
 
   private SourceVersion describe() throws SourceFault {
@@ -59,9 +75,7 @@ record CopyRepair(ClusterName local, Placed placed) {
             .served(local.path(), Optional.of(placed.id()))
             .orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
     if (!whole.attributes().getOr(Attributes.SLO_ETAG, "").equals(version.etag())) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "Its parts are gone, and the source has other content now. Upload it with a client, or delete it here.");
+      throw new Failure(Failure.Kind.INVALID, CHANGED_SINCE);
     }
     try {
       Transfers.each(lacking, part -> store(part, version, whole));
@@ -84,7 +98,7 @@ record CopyRepair(ClusterName local, Placed placed) {
     try (Download download = Transfers.open(local.source(), version, part.range())) {
       local
           .cluster()
-          .objects()
+          .unmetered()
           .write(new Importer(local.caller()), part.path(), object, download.body());
     }
   }
@@ -121,6 +135,13 @@ record CopyRepair(ClusterName local, Placed placed) {
   }
 
   private Slot at(Timestamp clock) {
-    return new Slot(local.path(), local.of(), clock, false);
+    return new Slot(local.path(), this::mustBeSameBucket, clock, false);
+  }
+
+  /// A repair adds no name, so it needs no open import.
+  private void mustBeSameBucket(ContainerInfo bucket) {
+    if (!BucketImport.floorOf(bucket).equals(local.of().floor())) {
+      throw new Failure(Failure.Kind.CONFLICT, "The bucket has been replaced.");
+    }
   }
 }

@@ -145,7 +145,11 @@ public final class NameCopy {
     }
     ClusterName local = local(version.name());
     try {
-      return new CopyRepair(local, placing(local).find(version)).run(isThorough);
+      Copied repaired = new CopyRepair(local, placing(local).find(version)).run(isThorough);
+      if (repaired.stored() > 0) {
+        new PartsCopy(cluster.uploads(), caller, source, local.path()).abortLeftovers();
+      }
+      return repaired;
     } catch (SourceFault fault) {
       if (fault.kind() != SourceFault.Kind.NO_SUCH_KEY
           && fault.kind() != SourceFault.Kind.CHANGED) {

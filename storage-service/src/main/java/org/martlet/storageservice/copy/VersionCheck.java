@@ -77,8 +77,13 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
     if (new RegisterCopy(local, placed).lacksLock()) {
       return new Comparison(Kind.DIFFERENT, "The source has a stronger lock. Copy it again.");
     }
-    if (depth == Depth.Fixed.RECORD || !placed.isPresent()) {
+    if (depth == Depth.Fixed.RECORD) {
       return Comparison.CHANGED_HERE;
+    }
+    if (!placed.isPresent()) {
+      return CopyRepair.isEmpty(here) && CopyRepair.hasJoinedContent(describe())
+          ? new Comparison(Kind.DIFFERENT, CopyRepair.CHANGED_SINCE)
+          : Comparison.CHANGED_HERE;
     }
     SourceVersion version = describe();
     return AttributeCheck.hasSameSegments(version, here)

@@ -122,8 +122,8 @@ public final class DynamicLargeObjects extends ObjectLayer {
   }
 
   /// Where the segments are.
-  record Prefix(ObjectPath container, String text) {
-    static Optional<Prefix> of(ObjectPath manifest, Headers attributes) {
+  public record Prefix(ObjectPath container, String text) {
+    public static Optional<Prefix> of(ObjectPath manifest, Headers attributes) {
       String decoded =
           PercentCoding.decodeName(attributes.getOr(Attributes.DLO_MANIFEST, "")).orElse("");
       int slash = decoded.indexOf('/');

@@ -205,6 +205,7 @@ public record StorageService(
             containers,
             layers.foreign(),
             layers.objects(),
+            layers.stored(),
             uploads,
             new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER)),
             own.clock());
