@@ -22,7 +22,7 @@ import org.martlet.storageservice.object.Reading;
 /// - Errors: an [UnreadCopyFailure], or a [SourceFault].
 record ByteCheck(ClusterName local, VersionId here, ObjectRef there) {
   private static final int BLOCK = 64 << 10;
-  private static final long WHOLE_SAMPLE = 256 << 20;
+  static final long WHOLE_SAMPLE = 256 << 20;
   private static final long SPAN = 32 << 20;
 
   ContentCounts all() throws SourceFault, InterruptedException {

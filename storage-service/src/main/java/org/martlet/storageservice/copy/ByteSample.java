@@ -40,7 +40,9 @@ public final class ByteSample implements Depth {
         new Kind(
             UploadNames.bucketOf(path),
             listed.latest(),
-            LongStream.of(0, SMALL, LARGE).filter(limit -> version.size() > limit).count(),
+            LongStream.of(0, SMALL, LARGE, ByteCheck.WHOLE_SAMPLE)
+                .filter(limit -> version.size() > limit)
+                .count(),
             version.details() instanceof SourceVersion.S3 s3
                 ? List.of(
                     s3.storageClass(),

@@ -58,18 +58,22 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
         return Comparison.EQUAL.noting(
             "Some symlinks or dynamic large objects lead nowhere at the source. Only their own attributes were compared.");
       }
-      // The target may be another account's, or have another ETag than a static link wants.
-      if (here.contains(Attributes.SYMLINK_TARGET) && fault.kind() == SourceFault.Kind.REFUSED) {
+      // A link's target may be forbidden, or have changed; an old manifest may be nested.
+      boolean mayBeRefused =
+          here.contains(Attributes.SYMLINK_TARGET)
+              || (SourceAttributes.isManifest(stored) && !placed.version().latest());
+      if (mayBeRefused && fault.kind() == SourceFault.Kind.REFUSED) {
         return new Comparison(
-            Kind.UNSERVED, "The source does not serve its target: " + fault.getMessage());
+            Kind.UNSERVED, "The source does not serve its content: " + fault.getMessage());
       }
       throw fault;
     }
   }
 
-  /// With `version-id=null`, Swift follows no symlink into a container with versions.
+  /// With a version id, Swift follows neither a nested manifest nor every symlink.
   private ObjectRef plain(Optional<String> etag) {
-    boolean isByName = refers() && placed.id().isNull() && placed.version().latest();
+    boolean isByName =
+        (refers() || SourceAttributes.isManifest(stored)) && placed.version().latest();
     return (isByName ? ObjectRef.current(stored.bucket(), stored.name()) : stored.ref())
         .following(etag);
   }
