@@ -1,5 +1,7 @@
 package org.martlet.e2e.collectors;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ final class Rest {
   /// @return whatever still works, has work left, or fails
   List<String> unrest() throws IOException {
     var report = Json.MAPPER.treeToValue(backend.report("replication"), ReplicationReport.class);
+    assertThat(report.keptParts()).as("parts that only the second witness has saved").isNull();
     List<String> unrest = new ArrayList<>();
     for (var service : report.services()) {
       if (Collector.isService(service.service()) || service.service().equals("transitions")) {

@@ -5,6 +5,7 @@ import static org.martlet.control.status.Problem.IMPORT_OPEN;
 import static org.martlet.control.status.Problem.JOB_FAILED;
 import static org.martlet.control.status.Problem.JOB_PAUSED;
 import static org.martlet.control.status.Problem.KEY_UNAVAILABLE;
+import static org.martlet.control.status.Problem.LEDGER_CONTRADICTED;
 import static org.martlet.control.status.Problem.LISTINGS_IMPAIRED;
 import static org.martlet.control.status.Problem.MIRROR_BEHIND;
 import static org.martlet.control.status.Problem.MIRROR_BROKEN;
@@ -31,8 +32,11 @@ import org.martlet.cli.status.JobsCommand;
 import org.martlet.e2e.LocalMirror;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.sources.RealMartlet;
+import org.martlet.e2e.upgrade.OldRelease;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Event;
@@ -138,6 +142,47 @@ class ServerRemediesIT extends RemedyCase {
     machine.edit("cluster.toml", text -> text + "\n[health]\nimport_warning = \"1 s\"\n");
 
     site.await(IMPORT_OPEN).says("the import from old", "finish it").runCommand();
+  }
+
+  @Test
+  @Cures(LEDGER_CONTRADICTED)
+  void theImportOfAnEarlierReleaseIsRepeated() throws IOException {
+    try (RealMartlet source = new RealMartlet(machine.root().resolve("source"), 1);
+        S3Client s3 = source.s3()) {
+      s3.createBucket(create -> create.bucket("films"));
+      String id = s3.createMultipartUpload(begin -> begin.bucket("films").key("a")).uploadId();
+      String etag =
+          s3.uploadPart(
+                  part -> part.bucket("films").key("a").uploadId(id).partNumber(1),
+                  RequestBody.fromString("part"))
+              .eTag();
+      s3.completeMultipartUpload(
+          end ->
+              end.bucket("films")
+                  .key("a")
+                  .uploadId(id)
+                  .multipartUpload(all -> all.parts(part -> part.partNumber(1).eTag(etag))));
+      importAndUpgrade(source);
+    }
+  }
+
+  private void importAndUpgrade(RealMartlet source) throws IOException {
+    String run = "martlet import run earlier --bucket films --account main --yes";
+    machine.install(OldRelease.of("c6388556"));
+    machine.restart();
+    machine.paste("martlet jobs pause part-remover");
+    Path secret = Files.writeString(machine.root().resolve("secret"), RealMartlet.SECRET);
+    machine.paste(
+        "martlet remote add earlier %s --access-key %s --secret-file %s"
+            .formatted(source.url(), RealMartlet.ACCESS_KEY, secret));
+    machine.paste(run);
+    machine.install(MartletProcess.home());
+    machine.restart(Map.of("MARTLET_CLUSTER__ERASURE__GRACE", "3 s"));
+
+    site.await(LEDGER_CONTRADICTED).says("/AUTH_main/films/a", "martlet import run", "restart");
+    machine.paste(run);
+    assertThat(machine.paste("martlet import finish earlier")).contains("1 object by bytes");
+    machine.restart();
   }
 
   @Test

@@ -38,6 +38,7 @@ final class Machine implements AutoCloseable {
   private final Path root;
   private final String address;
   private final List<String> disks;
+  private final Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
   private Path release;
   private MartletProcess server;
 
@@ -74,6 +75,11 @@ final class Machine implements AutoCloseable {
     startServer(arguments);
   }
 
+  /// For all later starts.
+  void set(String variable, String value) {
+    variables.put(variable, value);
+  }
+
   void install(Path other) {
     release = other;
   }
@@ -83,7 +89,6 @@ final class Machine implements AutoCloseable {
   }
 
   private void startServer(List<String> arguments) {
-    Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
     variables.putAll(MartletProcess.NO_RESERVE);
     server = MartletProcess.start(variables, command(arguments));
     server.await(STARTED);

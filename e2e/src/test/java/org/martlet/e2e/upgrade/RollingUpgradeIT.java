@@ -17,11 +17,7 @@ import org.martlet.e2e.MartletProcess;
 
 /// Three machines of an earlier release get this build one after the other, as
 /// `docs/run/upgrade.md` says, while two tenants work.
-@Tag("gate")
 class RollingUpgradeIT {
-  /// `.ci/run` builds it beforehand.
-  private static final String OLD_COMMIT = "67902676";
-
   private static final Path NEW = MartletProcess.home();
 
   private final List<Machine> machines = new ArrayList<>();
@@ -33,9 +29,22 @@ class RollingUpgradeIT {
   private Upload open;
 
   @Test
+  @Tag("gate")
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // with the first build of the old release
   void clientsNoticeNothingOfARollingUpgrade() throws Exception {
-    old = OldRelease.of(OLD_COMMIT);
+    upgradeFrom("c6388556");
+  }
+
+  @Test
+  @Tag("upgrades")
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void norOfOneThatChangesTheDiskFormat() throws Exception {
+    upgradeFrom("67902676");
+  }
+
+  /// `.ci/run` builds the commit beforehand.
+  private void upgradeFrom(String commit) throws Exception {
+    old = OldRelease.of(commit);
     try {
       makeCluster();
       store(machines.getFirst());
