@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +20,8 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
@@ -49,13 +50,12 @@ public final class HorizonWatch implements AutoCloseable {
   private final MajorityPages pages;
   private final Supplier<Holds> holds;
   private final Duration interval;
-  private final InstantSource clock;
+  private final Timing clock;
   private final Thread thread = Thread.ofVirtual().name("horizon").unstarted(this::run);
   private volatile Horizon known = Horizon.UNKNOWN;
   private volatile boolean isClosed;
 
-  public HorizonWatch(
-      Backends backends, Supplier<Holds> holds, Duration interval, InstantSource clock) {
+  public HorizonWatch(Backends backends, Supplier<Holds> holds, Duration interval, Timing clock) {
     this.backends = backends;
     this.pages = MajorityPages.strict(backends.cluster());
     this.holds = holds;
@@ -74,10 +74,11 @@ public final class HorizonWatch implements AutoCloseable {
 
   private void run() {
     ExponentialBackoff backoff = new ExponentialBackoff(FIRST_PAUSE, interval);
+    LoopTimer timer = clock.timer("horizon");
     Duration pause = FIRST_PAUSE;
     while (!isClosed) {
       try {
-        Thread.sleep(pause);
+        timer.await(pause);
         read();
         pause = interval;
       } catch (InterruptedException e) {

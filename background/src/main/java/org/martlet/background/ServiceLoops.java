@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +29,11 @@ public final class ServiceLoops implements AutoCloseable {
   }
 
   /// @param metrics receives the metrics of the services
-  public static ServiceLoops start(List<Service> services, MeterRegistry metrics) {
+  public static ServiceLoops start(List<Service> services, MeterRegistry metrics, Timing timing) {
     ServiceLoops started = new ServiceLoops(services);
     services.forEach(new ServiceMeters(metrics)::register);
     for (Service service : services) {
-      started.loops.add(new Loop(service));
+      started.loops.add(new Loop(service, timing.timer(service.status().name())));
     }
     return started;
   }
@@ -71,10 +71,11 @@ public final class ServiceLoops implements AutoCloseable {
   private static final class Loop {
     private final Service service;
     private final Thread thread;
-    private CountDownLatch woken = new CountDownLatch(1);
+    private final LoopTimer timer;
     private volatile boolean stopped;
 
-    Loop(Service service) {
+    Loop(Service service, LoopTimer timer) {
+      this.timer = timer;
       this.service = service;
       this.thread = Thread.ofVirtual().name(service.status().name()).start(this::run);
     }
@@ -84,11 +85,8 @@ public final class ServiceLoops implements AutoCloseable {
       Duration pause = service.interval();
       while (!stopped) {
         try {
-          long left = pause.toNanos() - (System.nanoTime() - begun);
+          timer.await(pause.minusNanos(System.nanoTime() - begun));
           pause = service.interval();
-          if (latch().await(left, TimeUnit.NANOSECONDS)) {
-            renew();
-          }
           service.gate().pass();
           begun = System.nanoTime();
           if (!stopped) {
@@ -104,16 +102,8 @@ public final class ServiceLoops implements AutoCloseable {
       }
     }
 
-    private synchronized CountDownLatch latch() {
-      return woken;
-    }
-
-    private synchronized void renew() {
-      woken = new CountDownLatch(1);
-    }
-
-    synchronized void wake() {
-      woken.countDown();
+    void wake() {
+      timer.wake();
     }
 
     void stop() {

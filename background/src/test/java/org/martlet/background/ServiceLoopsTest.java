@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.ListedJob;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 
 class ServiceLoopsTest {
@@ -52,7 +53,8 @@ class ServiceLoopsTest {
   @Test
   void aPassThatLeavesMoreIsFollowedSoon() throws Exception {
     Work work = new Work();
-    try (ServiceLoops loops = ServiceLoops.start(List.of(work), new SimpleMeterRegistry())) {
+    try (ServiceLoops loops =
+        ServiceLoops.start(List.of(work), new SimpleMeterRegistry(), Timing.system())) {
       loops.passNow();
       assertThat(work.passes.await(1, TimeUnit.MINUTES)).isTrue();
     }
@@ -99,7 +101,8 @@ class ServiceLoopsTest {
   @Test
   void aPauseHoldsAPassAfterItsPresentPieceOfWork() throws Exception {
     Pieces pieces = new Pieces();
-    try (ServiceLoops loops = ServiceLoops.start(List.of(pieces), new SimpleMeterRegistry())) {
+    try (ServiceLoops loops =
+        ServiceLoops.start(List.of(pieces), new SimpleMeterRegistry(), Timing.system())) {
       ListedJob listed = pausedInItsFirstPiece(loops, pieces);
       assertThat(listed.status().state()).isEqualTo(JobStatus.State.PAUSED);
       assertThat(listed.status().progress().done()).isEqualTo(1);
@@ -113,7 +116,8 @@ class ServiceLoopsTest {
   @Test
   void aPausedServiceStops() throws Exception {
     Pieces pieces = new Pieces();
-    try (ServiceLoops loops = ServiceLoops.start(List.of(pieces), new SimpleMeterRegistry())) {
+    try (ServiceLoops loops =
+        ServiceLoops.start(List.of(pieces), new SimpleMeterRegistry(), Timing.system())) {
       pausedInItsFirstPiece(loops, pieces);
     }
     assertThat(pieces.thread.isAlive()).isFalse();
@@ -121,7 +125,8 @@ class ServiceLoopsTest {
 
   @Test
   void servicesWaitWhileReplicationIsPaused() {
-    try (ServiceLoops loops = ServiceLoops.start(List.of(new Work()), new SimpleMeterRegistry())) {
+    try (ServiceLoops loops =
+        ServiceLoops.start(List.of(new Work()), new SimpleMeterRegistry(), Timing.system())) {
       JobStatus status = loops.listed(() -> true).getFirst().status();
       assertThat(status.state()).isEqualTo(JobStatus.State.WAITING);
       assertThat(status.note()).isEqualTo("replication is paused");

@@ -2,7 +2,6 @@ package org.martlet.jobs;
 
 import com.google.common.base.Suppliers;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.FewAtOnce;
@@ -47,7 +47,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
 
   private final Supplier<SmallObjects> records;
   private final StoragePolicies policies;
-  private final InstantSource clock;
+  private final Timing clock;
   private final Duration beat;
   private final Revisits revisits;
   private final BodyNotes notes;
@@ -64,7 +64,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
       SmallObjects.Account own,
       StoragePolicies policies,
       Predicate<ObjectPath> isFinalized,
-      InstantSource clock) {
+      Timing clock) {
     this(own, policies, isFinalized, clock, Runner.BEAT);
   }
 
@@ -72,7 +72,7 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
       SmallObjects.Account own,
       StoragePolicies policies,
       Predicate<ObjectPath> isFinalized,
-      InstantSource clock,
+      Timing clock,
       Duration beat) {
     this.records = Suppliers.memoize(() -> own.open("jobs", Job.MAX_BYTES));
     this.isFinalized = isFinalized;

@@ -1,6 +1,5 @@
 package org.martlet.jobs;
 
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -8,6 +7,7 @@ import java.util.function.IntFunction;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.Archive;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -35,7 +35,7 @@ public final class EncryptionJob implements StoredJobs, AutoCloseable {
       InfoCache cache,
       Encrypter encrypter,
       IntFunction<SmallObjects> own,
-      InstantSource clock) {
+      Timing clock) {
     Catalog catalog =
         new ClusterCatalog(
             cluster, Encrypter.TRANSACTION, bucket -> Archive.of(cache.containerOf(bucket)));

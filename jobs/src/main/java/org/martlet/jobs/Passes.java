@@ -1,7 +1,6 @@
 package org.martlet.jobs;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.KeyFailure;
@@ -62,9 +62,8 @@ final class Passes {
 
   /// @param beat between two updates of the job's record, and between two attempts
   /// @param notes what a job covers in place of a listing, see [Job.Order#ONLY_NOTED]
-  record Tools(
-      Catalog catalog, Task task, InstantSource clock, Duration beat, Optional<BodyNotes> notes) {
-    Tools(Catalog catalog, Task task, InstantSource clock, Duration beat) {
+  record Tools(Catalog catalog, Task task, Timing clock, Duration beat, Optional<BodyNotes> notes) {
+    Tools(Catalog catalog, Task task, Timing clock, Duration beat) {
       this(catalog, task, clock, beat, Optional.empty());
     }
   }
@@ -212,7 +211,7 @@ final class Passes {
 
   private Progress.Tally rewriteNoted(BodyNotes notes, String name) throws InterruptedException {
     for (checkTurn(); !notes.isRipe(name); checkTurn()) {
-      Thread.sleep(tools.beat());
+      tools.clock().sleep(tools.beat());
     }
     budget.pay(1, 0);
     Progress.Tally tally = Progress.Tally.ZERO;
@@ -262,7 +261,7 @@ final class Passes {
         if (isKnown || !mayPass(problem) || attempt == ATTEMPTS) {
           return failed(entry, bucket, problem);
         }
-        Thread.sleep(tools.beat());
+        tools.clock().sleep(tools.beat());
       }
     }
   }

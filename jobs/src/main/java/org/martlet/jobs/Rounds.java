@@ -2,10 +2,9 @@ package org.martlet.jobs;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.slf4j.Logger;
@@ -38,17 +37,19 @@ public final class Rounds<S> implements AutoCloseable {
   private final Records<S> records;
   private final Function<S, String> names;
   private final FewAtOnce.Task<S> visit;
-  private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
+  private final LoopTimer timer;
   private final Thread thread;
   private volatile boolean isClosed;
 
   /// @param visit takes a turn at a job, if that is free
   public Rounds(
       String kind,
+      Timing timing,
       Duration beat,
       Records<S> records,
       Function<S, String> names,
       FewAtOnce.Task<S> visit) {
+    this.timer = timing.timer(kind);
     this.beat = beat;
     this.records = records;
     this.names = names;
@@ -63,7 +64,7 @@ public final class Rounds<S> implements AutoCloseable {
 
   /// Ends the present or the next rest.
   public void wake() {
-    calls.offer(true);
+    timer.wake();
   }
 
   public boolean isClosed() {
@@ -74,7 +75,7 @@ public final class Rounds<S> implements AutoCloseable {
     try {
       int rest = REST_BEATS;
       while (!isClosed) {
-        calls.poll(beat.toNanos() * rest, TimeUnit.NANOSECONDS);
+        timer.await(beat.multipliedBy(rest));
         try {
           List<S> first = records.after("");
           rest = first.isEmpty() ? IDLE_BEATS : REST_BEATS;

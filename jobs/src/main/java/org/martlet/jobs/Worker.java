@@ -34,7 +34,8 @@ final class Worker implements AutoCloseable {
     this.records = records;
     this.tools = tools;
     this.rounds =
-        new Rounds<>(tools.task().name(), tools.beat(), records, JobStore::name, this::visit);
+        new Rounds<>(
+            tools.task().name(), tools.clock(), tools.beat(), records, JobStore::name, this::visit);
   }
 
   /// It rests first, so that the storage servers can start.

@@ -35,6 +35,7 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemoryListings;
 import org.martlet.storageservice.MemorySmallObjects;
@@ -119,7 +120,7 @@ class BucketMovesTest {
             (container, most) -> container.equals("jobs") ? own : notes,
             policies,
             object -> isFinalized,
-            () -> stopped.orElseGet(Instant::now).plus(ahead),
+            Timing.of(() -> stopped.orElseGet(Instant::now).plus(ahead)),
             Duration.ofMillis(5)));
     return proxies.getLast();
   }
@@ -465,7 +466,7 @@ class BucketMovesTest {
   void aClusterWithOneReplicatedPolicyLooksForNoJobs() throws Exception {
     own.isDown = true;
     assertThat(
-            new BucketMoves((container, most) -> own, ONE, object -> true, InstantSource.system())
+            new BucketMoves((container, most) -> own, ONE, object -> true, Timing.system())
                 .after(""))
         .isEmpty();
   }

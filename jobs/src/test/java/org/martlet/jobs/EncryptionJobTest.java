@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -21,6 +20,7 @@ import org.martlet.common.job.Rate;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -74,7 +74,7 @@ class EncryptionJobTest {
         new EncryptionJob(
             own,
             new Passes.Tools(
-                cluster, new EncryptTask(cluster), InstantSource.system(), Duration.ofMillis(5))));
+                cluster, new EncryptTask(cluster), Timing.system(), Duration.ofMillis(5))));
     proxies.getLast().resume(() -> 1);
     return proxies.getLast();
   }
@@ -300,8 +300,7 @@ class EncryptionJobTest {
           }
         };
     Job job = Job.of(new Job.Order("", "", 32 << 20, 100_000), Progress.START);
-    new Passes(
-            new Passes.Tools(cluster, task, InstantSource.system(), Duration.ZERO), job, () -> 0.1)
+    new Passes(new Passes.Tools(cluster, task, Timing.system(), Duration.ZERO), job, () -> 0.1)
         .run();
     assertThat(looks).hasValue(2 * OF_TENANTS.size());
     assertThat(Passes.leastShare(ALL)).isEqualTo(1);

@@ -8,10 +8,10 @@ import org.martlet.launcher.serve.MemberHealth;
 import org.martlet.launcher.serve.ProxyEntry;
 
 /// The server of a machine, with what other packages add to it.
-final class MachineServices {
+public final class MachineServices {
   private MachineServices() {}
 
-  static MachineServer server() {
+  public static MachineServer server() {
     return new MachineServer(
         List.of(new Admission(), new ProxyEntry(), new MemberHealth(), new DeadDiskWatch()),
         System.getenv());

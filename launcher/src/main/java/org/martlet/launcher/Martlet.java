@@ -44,6 +44,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.common.runtime.Version;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.role.ContainerServerCommand;
@@ -180,7 +181,7 @@ public final class Martlet implements Runnable {
             "Maintain",
             new JobsCommand(),
             new ReplicationCommand(),
-            new SegmentsCommand(),
+            new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
             new FinalizeCommand(),
             new SecretCommand(),

@@ -148,7 +148,7 @@ public final class ProxyServer implements AutoCloseable {
           config, process, api, s3Api, request -> shared.takesFromPages(request, requests), ports);
       PreviousRings previousRings =
           PreviousRings.start(
-              cluster.servers().rings(), process.client(), config.backend(), process.clock());
+              cluster.servers().rings(), process.client(), config.backend(), cluster.timing());
       services.encryption().ifPresent(KeyServices::startWatching);
       jobs.mirrors().reports().register(process.meters());
       jobs.resume(process.backgroundShare().apply(clients::sum));

@@ -1,6 +1,5 @@
 package org.martlet.background.mirror;
 
-import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,6 +16,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// Makes a node's services for mirrors, and tells its other services which queues their changes
@@ -35,12 +35,9 @@ public final class MirrorServices {
   private final InstantSource clock;
 
   public MirrorServices(
-      Backends backends,
-      Supplier<StorageService> storage,
-      MeterRegistry metrics,
-      InstantSource clock) {
+      Backends backends, Supplier<StorageService> storage, MeterRegistry metrics, Timing clock) {
     this.backends = backends;
-    this.known = new KnownMirrors(MirrorList.in(backends.cluster()), Ticker.systemTicker());
+    this.known = new KnownMirrors(MirrorList.in(backends.cluster()), clock.ticker());
     this.outlet = new StorageOutlet(storage, metrics, clock);
     this.metrics = metrics;
     this.clock = clock;

@@ -31,6 +31,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.recon.ReplicationReport.KeptParts;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,13 +92,13 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
       Backends backends,
       PartHolds holds,
       Iterable<LocalDevice<DeviceQueue<PartNote>>> devices,
-      InstantSource clock) {
+      Timing clock) {
     Workers workers = new Workers(config.concurrency());
     PartStore store = new ClusterParts(backends, holds, new TimestampSource(clock), workers);
     return new PartRemover(
         new PartRelease(backends.ledgers(clock), store, clock),
         (device, record) -> backends.place(record.path(), record.policy()).indexOf(device.isIt()),
-        new Pace(holds.grace(), Ticker.systemTicker(), workers),
+        new Pace(holds.grace(), clock.ticker(), workers),
         devices,
         clock);
   }

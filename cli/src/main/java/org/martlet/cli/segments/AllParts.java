@@ -19,6 +19,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.recon.OutboxReport;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.control.change.Reports;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -53,7 +54,8 @@ final class AllParts implements WaitingParts.Listener {
     Backends backends = Backends.over(cluster.view(clock), wire, clock);
     PartHolds holds =
         new PartHolds(backends.cluster(), cluster.erasureTimes().grace(), Delays.system());
-    new WaitingParts(backends, new SpokenHolds(holds, err), concurrency, clock, this)
+    new WaitingParts(
+            backends, new SpokenHolds(holds, cluster.timing(), err), concurrency, clock, this)
         .run(containers(), clock.instant().minus(age), removes);
     lines.foundParts();
     if (removes) {
@@ -134,12 +136,13 @@ final class AllParts implements WaitingParts.Listener {
   }
 
   /// Tells the operator why the command pauses.
-  private record SpokenHolds(PartHolds holds, PrintWriter err) implements WaitingParts.Holds {
+  private record SpokenHolds(PartHolds holds, Sleeper sleeper, PrintWriter err)
+      implements WaitingParts.Holds {
     @Override
     public void awaitGrace() throws InterruptedException {
       err.println("Waiting " + holds.grace().toSeconds() + " s for requests that are under way.");
       err.flush();
-      Thread.sleep(holds.grace());
+      sleeper.sleep(holds.grace());
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
@@ -102,6 +103,12 @@ public final class SegmentsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
+  private final Platform platform;
+
+  public SegmentsCommand(Platform platform) {
+    this.platform = platform;
+  }
+
   @Override
   public Integer call() {
     Logging.quiet();
@@ -113,7 +120,10 @@ public final class SegmentsCommand implements Callable<Integer> {
       }
       Optional<ObjectPath> container = parts ? Optional.empty() : Optional.of(path());
       return run(
-          container, age(), ServerFiles.cluster(cluster.path()), new SegmentLines(out, json));
+          container,
+          age(),
+          ServerFiles.cluster(cluster.path(), platform),
+          new SegmentLines(out, json));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return NOT_READ;
@@ -161,9 +171,10 @@ public final class SegmentsCommand implements Callable<Integer> {
 
   private int run(Optional<ObjectPath> named, Duration age, Cluster known, SegmentLines lines)
       throws ReplicaFault, InterruptedException {
-    InstantSource clock = InstantSource.system();
+    InstantSource clock = known.timing();
     try (EventLoops loops = EventLoops.start();
-        HttpClient client = known.client(loops, new SimpleMeterRegistry())) {
+        HttpClient client =
+            platform.transport().apply(known.client(loops, new SimpleMeterRegistry()))) {
       Duration patience = Duration.ofSeconds(timeout);
       CallEnvironment wire =
           new CallEnvironment(

@@ -1,7 +1,6 @@
 package org.martlet.cli.status;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import org.martlet.cli.user.ProxyAccounts;
 import org.martlet.common.http.Endpoint;
@@ -19,14 +18,14 @@ import org.martlet.control.status.Survey;
 record ServerSource(StorageNodes nodes) implements ClusterSource {
   @Override
   public ClusterStatus status(boolean isThorough) {
-    Survey survey = new Survey(nodes, InstantSource.system());
+    Survey survey = new Survey(nodes, nodes.cluster().timing());
     return (isThorough ? survey.countingParts() : survey).take();
   }
 
   @Override
   public AccountSurvey.Report accounts() {
     try {
-      return new AccountSurvey(nodes.cluster(), InstantSource.system()).take(nodes);
+      return new AccountSurvey(nodes.cluster(), nodes.cluster().timing()).take(nodes);
     } catch (IOException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

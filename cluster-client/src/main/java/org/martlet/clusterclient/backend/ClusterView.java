@@ -10,6 +10,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.runtime.Timing;
 
 /// What any client of the storage servers knows about its cluster.
 ///
@@ -25,15 +26,24 @@ public record ClusterView(
     BackendSignature signature,
     Duration reclaimAge,
     ErasureTimes erasureTimes,
-    Topology topology) {
-  /// With the default times for erasure coding, and in no known place.
+    Topology topology,
+    Timing timing) {
+  /// With the default times for erasure coding, in no known place, and in real time.
   public ClusterView(
       ClusterRings rings,
       StoragePolicies policies,
       PathHasher hasher,
       BackendSignature signature,
       Duration reclaimAge) {
-    this(rings, policies, hasher, signature, reclaimAge, ErasureTimes.DEFAULT, Topology.UNKNOWN);
+    this(
+        rings,
+        policies,
+        hasher,
+        signature,
+        reclaimAge,
+        ErasureTimes.DEFAULT,
+        Topology.UNKNOWN,
+        Timing.system());
   }
 
   /// Makes a client that waits in real time.

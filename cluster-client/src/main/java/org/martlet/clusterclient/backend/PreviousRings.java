@@ -2,7 +2,6 @@ package org.martlet.clusterclient.backend;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +26,8 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -63,7 +64,7 @@ public final class PreviousRings implements AutoCloseable {
   private final ClusterRings rings;
   private final HttpClient http;
   private final Timeouts timeouts;
-  private final InstantSource clock;
+  private final Timing clock;
   private final Thread thread;
   private final Map<Endpoint, Instant> silentSince = new HashMap<>();
   private final Map<String, Lap> laps = new HashMap<>();
@@ -95,7 +96,7 @@ public final class PreviousRings implements AutoCloseable {
     }
   }
 
-  PreviousRings(ClusterRings rings, HttpClient http, BackendConfig config, InstantSource clock) {
+  PreviousRings(ClusterRings rings, HttpClient http, BackendConfig config, Timing clock) {
     this.rings = rings;
     this.http = http;
     this.timeouts =
@@ -106,7 +107,7 @@ public final class PreviousRings implements AutoCloseable {
 
   /// Starts to watch the rings.
   public static PreviousRings start(
-      ClusterRings rings, HttpClient http, BackendConfig config, InstantSource clock) {
+      ClusterRings rings, HttpClient http, BackendConfig config, Timing clock) {
     PreviousRings started = new PreviousRings(rings, http, config, clock);
     started.thread.start();
     return started;
@@ -121,9 +122,10 @@ public final class PreviousRings implements AutoCloseable {
   }
 
   private void run() {
+    LoopTimer timer = clock.timer("previous-rings");
     while (true) {
       try {
-        Thread.sleep(INTERVAL);
+        timer.await(INTERVAL);
         check();
       } catch (InterruptedException e) {
         return;

@@ -27,6 +27,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.Timing;
 
 class PreviousRingsTest {
   private final RingHolder moving = new RingHolder(ring(1, 0, 1));
@@ -40,7 +41,7 @@ class PreviousRingsTest {
           new ClusterRings(still, still, Map.of(0, still, 1, moving)),
           new AnsweringClient(this::answer),
           BackendConfig.defaults(),
-          now::get);
+          Timing.of(now::get));
 
   private static Ring ring(long version, int... ids) {
     List<RingDevice> devices = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.martlet.common.ring;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -76,15 +77,15 @@ public final class RingWatcher {
   ///
   /// @throws RingFileException if there is no usable ring: a server cannot start without one
   public static RingWatcher open(Path file) throws RingFileException {
-    return open(file, RingRule.ANY);
+    return open(file, RingRule.ANY, Ticker.systemTicker());
   }
 
   /// The same for a ring that must follow a rule, now and after each change.
-  public static RingWatcher open(Path file, RingRule rule) throws RingFileException {
+  public static RingWatcher open(Path file, RingRule rule, Ticker ticker) throws RingFileException {
     Stamp stamp = stamp(file);
     RingFile.Loaded loaded = load(file, rule);
     PreviousRingFiles before = new PreviousRingFiles(file);
-    RingHolder holder = new RingHolder(loaded.ring(), before.read(loaded.ring()), System::nanoTime);
+    RingHolder holder = new RingHolder(loaded.ring(), before.read(loaded.ring()), ticker::read);
     return new RingWatcher(file, rule, before, holder, stamp, loaded);
   }
 

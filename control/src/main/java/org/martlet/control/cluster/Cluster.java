@@ -1,5 +1,6 @@
 package org.martlet.control.cluster;
 
+import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.common.tls.Trust;
 import org.martlet.control.layout.Layout;
@@ -73,10 +75,13 @@ public final class Cluster {
   private final ClientTls tls;
   private final LayoutCopy layout;
   private final Path file;
+  private final Platform platform;
   private final ProgressBoard progress = new ProgressBoard();
   private final OwnPlace place = new OwnPlace(this);
 
-  private Cluster(Path file, ClusterConfig config, PolicyRings rings, ClientTls tls) {
+  private Cluster(
+      Path file, ClusterConfig config, PolicyRings rings, ClientTls tls, Platform platform) {
+    this.platform = platform;
     this.file = file;
     this.config = config;
     this.tls = tls;
@@ -90,22 +95,29 @@ public final class Cluster {
   /// Reads a cluster file, all its rings, and its trusted authorities.
   public static Cluster load(Path clusterFile)
       throws ConfigException, RingFileException, TlsProblem {
+    return load(clusterFile, Platform.system());
+  }
+
+  public static Cluster load(Path clusterFile, Platform platform)
+      throws ConfigException, RingFileException, TlsProblem {
     ClusterConfig config =
         ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config();
     Cluster cluster =
         new Cluster(
             clusterFile.toAbsolutePath().normalize(),
             config,
-            rings(clusterFile, config),
-            ClientTls.of(config.tls()));
+            rings(clusterFile, config, platform.timing().ticker()),
+            ClientTls.of(config.tls()),
+            platform);
     cluster.rings.follow(cluster.layout());
     return cluster;
   }
 
-  private static PolicyRings rings(Path clusterFile, ClusterConfig config) {
+  private static PolicyRings rings(Path clusterFile, ClusterConfig config, Ticker ticker) {
     return new PolicyRings(
         clusterFile.toAbsolutePath().resolveSibling(config.common().ringDirectory()).normalize(),
-        config);
+        config,
+        ticker);
   }
 
   /// Fetches the rings of a cluster file that are missing here or cannot be read: the first ones of
@@ -116,7 +128,7 @@ public final class Cluster {
       throws ConfigException, TlsProblem {
     ClusterConfig config =
         ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config();
-    Map<String, Path> missing = rings(clusterFile, config).files();
+    Map<String, Path> missing = rings(clusterFile, config, Ticker.systemTicker()).files();
     missing.values().removeIf(Cluster::canBeRead);
     List<URI> urls = sources.isEmpty() ? config.common().ringSources().urls() : sources;
     return missing.isEmpty() || urls.isEmpty()
@@ -160,7 +172,7 @@ public final class Cluster {
         (name, ring) -> {
           // The record drops a device only when its data has moved, or it is called dead.
           if (layout().isEmpty() && name.startsWith(StoragePolicy.ringName(0))) {
-            ring.noticeDepartures(InstantSource.system());
+            ring.noticeDepartures(timing());
           }
           ring.watch(scheduler);
         });
@@ -293,6 +305,14 @@ public final class Cluster {
     return layout.current();
   }
 
+  public Platform platform() {
+    return platform;
+  }
+
+  public Timing timing() {
+    return platform.timing();
+  }
+
   public OwnPlace place() {
     return place;
   }
@@ -351,7 +371,8 @@ public final class Cluster {
         signature(clock),
         reclaimAge(),
         erasureTimes(),
-        place);
+        place,
+        timing());
   }
 
   /// The scheme of a fragment ring; empty for all other rings.
@@ -499,7 +520,9 @@ public final class Cluster {
   public List<Cluster> bySecret() {
     return Stream.concat(
             Stream.of(config.common().secret()), config.common().otherSecret().stream())
-        .map(one -> new Cluster(file, config.with(config.common().withOnly(one)), rings, tls))
+        .map(
+            one ->
+                new Cluster(file, config.with(config.common().withOnly(one)), rings, tls, platform))
         .toList();
   }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -51,7 +50,7 @@ public final class NodeClient implements AutoCloseable {
   public NodeClient(Cluster cluster, Duration answer) {
     EventLoops loops = EventLoops.start();
     this.timeouts = timeouts(answer);
-    this.signature = cluster.signature(InstantSource.system());
+    this.signature = cluster.signature(cluster.timing());
     this.client = cluster.client(loops, new SimpleMeterRegistry());
     this.closing =
         () -> {
@@ -62,7 +61,7 @@ public final class NodeClient implements AutoCloseable {
 
   private NodeClient(HttpClient borrowed, Cluster cluster, Duration answer) {
     this.timeouts = timeouts(answer);
-    this.signature = cluster.signature(InstantSource.system());
+    this.signature = cluster.signature(cluster.timing());
     this.client = borrowed;
     this.closing = () -> {};
   }

@@ -1,5 +1,6 @@
 package org.martlet.control.cluster;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.martlet.control.layout.LayoutFile;
 /// - Threads: any; [#follow] blocks on files.
 final class PolicyRings {
   private final Path directory;
+  private final Ticker ticker;
   private final ClusterConfig config;
   private final Map<String, RingWatcher> rings = new ConcurrentSkipListMap<>();
   private final Map<Integer, RingHolder> objects = new ConcurrentHashMap<>();
@@ -42,7 +44,8 @@ final class PolicyRings {
   private boolean serving;
 
   /// It has no rings before the first [#follow].
-  PolicyRings(Path directory, ClusterConfig config) {
+  PolicyRings(Path directory, ClusterConfig config, Ticker ticker) {
+    this.ticker = ticker;
     this.directory = directory;
     this.config = config;
     this.policies = config.policies();
@@ -106,7 +109,7 @@ final class PolicyRings {
                   file(name), layout.flatMap(one -> one.ring(name)).orElseThrow().ring());
               DirectoryOwner.own(file(name));
             }
-            opened.put(name, RingWatcher.open(file(name), rule));
+            opened.put(name, RingWatcher.open(file(name), rule, ticker));
           } catch (RingFileException e) {
             broken.add(e);
           } catch (IOException e) {

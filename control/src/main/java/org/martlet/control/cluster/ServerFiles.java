@@ -58,8 +58,12 @@ public final class ServerFiles {
   ///
   /// @throws UserMistake if one of them is missing or wrong
   public static Cluster cluster(Path file) {
+    return cluster(file, Platform.system());
+  }
+
+  public static Cluster cluster(Path file, Platform platform) {
     try {
-      return Cluster.load(file);
+      return Cluster.load(file, platform);
     } catch (ConfigException | RingFileException | TlsProblem e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

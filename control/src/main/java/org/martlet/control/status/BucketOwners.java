@@ -2,7 +2,6 @@ package org.martlet.control.status;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +51,7 @@ public record BucketOwners(List<String> accounts, boolean complete) {
   private static boolean addLargest(StorageNodes nodes, Set<String> accounts) {
     try {
       AccountSurvey.Report report =
-          new AccountSurvey(nodes.cluster(), InstantSource.system()).take(nodes);
+          new AccountSurvey(nodes.cluster(), nodes.cluster().timing()).take(nodes);
       report.accounts().forEach(one -> accounts.add(one.account()));
       return report.complete() && report.count() == report.accounts().size();
     } catch (IOException e) {

@@ -2,7 +2,6 @@ package org.martlet.control.status;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class PartsSurvey {
   Optional<Map<String, AccountSurvey.Account>> accounts() {
     try {
       return Optional.of(
-          new AccountSurvey(nodes.cluster(), InstantSource.system()).stored(nodes, asked, end));
+          new AccountSurvey(nodes.cluster(), nodes.cluster().timing()).stored(nodes, asked, end));
     } catch (IOException unknown) {
       return Optional.empty();
     }

@@ -1,7 +1,6 @@
 package org.martlet.control.status;
 
 import java.io.IOException;
-import java.time.InstantSource;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicy;
@@ -15,7 +14,7 @@ public final class PolicyBuckets {
   /// True also if it cannot tell: a server is silent, or the accounts are too many to ask.
   public static boolean mayExist(Cluster cluster, StoragePolicy policy) {
     try (StorageNodes nodes = new StorageNodes(cluster)) {
-      AccountSurvey.Report report = new AccountSurvey(cluster, InstantSource.system()).take(nodes);
+      AccountSurvey.Report report = new AccountSurvey(cluster, cluster.timing()).take(nodes);
       return !report.complete()
           || report.count() > report.accounts().size()
           || report.accounts().stream().anyMatch(one -> mayHave(nodes, one.account(), policy));

@@ -1,12 +1,9 @@
 package org.martlet.jobs.imports;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleSupplier;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.martlet.jobs.Runner;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -38,10 +37,10 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
 
   private final SmallObjects objects;
   private final Sides sides;
-  private final InstantSource clock;
+  private final Timing clock;
   private final Duration beat;
   private final Map<String, Shift> shifts = new ConcurrentHashMap<>();
-  private final BlockingQueue<Boolean> calls = new ArrayBlockingQueue<>(1);
+  private final LoopTimer timer;
 
   /// Advances whenever a shift ends.
   private final Phaser ends = new Phaser(1);
@@ -49,10 +48,11 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name(KIND).factory());
 
-  ImportJobs(SmallObjects objects, Sides sides, InstantSource clock, Duration beat) {
+  ImportJobs(SmallObjects objects, Sides sides, Timing clock, Duration beat) {
     this.objects = objects;
     this.sides = sides;
     this.clock = clock;
+    this.timer = clock.timer(KIND);
     this.beat = beat;
   }
 
@@ -60,7 +60,7 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
     return new ImportJobs(
         service.own().in(Pins.ACCOUNT, ImportStore.CONTAINER, ImportStore.MAX_BYTES),
         new ClusterSides(service),
-        service.own().clock(),
+        service.cluster().timing(),
         Runner.BEAT);
   }
 
@@ -126,7 +126,7 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
         () -> {
           try {
             while (!threads.isShutdown()) {
-              calls.poll(beat.toNanos() * REST_BEATS, TimeUnit.NANOSECONDS);
+              timer.await(beat.multipliedBy(REST_BEATS));
               goRound(share);
             }
           } catch (InterruptedException closed) {
@@ -137,7 +137,7 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
 
   private void wake() {
     shifts.values().forEach(Shift::wake);
-    calls.offer(true);
+    timer.wake();
   }
 
   private void goRound(DoubleSupplier share) throws InterruptedException {

@@ -47,14 +47,15 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
     this.store = store;
     this.reports = new MirrorReports(sides, store);
     this.walker = new Walker(sides, store, beat, () -> share.getAsDouble());
-    this.rounds = new Rounds<>(KIND, beat, this::after, Listed::name, this::visit);
+    this.rounds = new Rounds<>(KIND, store.clock(), beat, this::after, Listed::name, this::visit);
   }
 
   public static MirrorJobs over(StorageService service) {
     SmallObjects walks = service.own().in(Mirrors.ACCOUNT, "walks", MirrorFinding.MAX_DOCUMENT);
     return new MirrorJobs(
         new ClusterSides(service, service.mirroring()),
-        new WalkStore(walks, service.mirrorGaps(), service.mirrorRefusals(), service.own().clock()),
+        new WalkStore(
+            walks, service.mirrorGaps(), service.mirrorRefusals(), service.cluster().timing()),
         Runner.BEAT);
   }
 

@@ -1,11 +1,11 @@
 package org.martlet.jobs.mirror;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.martlet.common.json.Json;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
@@ -20,8 +20,7 @@ import tools.jackson.databind.ObjectReader;
 ///
 /// - Errors: a [Failure]. A change may then be stored or not.
 /// - Threads: any; blocks.
-record WalkStore(
-    SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals, InstantSource clock) {
+record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals, Timing clock) {
   private static final int ATTEMPTS = 10;
 
   /// A field that this release does not know may change what the walk means.

@@ -91,7 +91,7 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
   /// The write that has left a gap gets a moment for its row.
   private void begin() throws InterruptedException {
     if (sends()) {
-      Thread.sleep(beat);
+      store.clock().sleep(beat);
       store
           .refusals()
           .remove(
@@ -152,7 +152,7 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     Instant found = store.clock().instant();
     boolean isBehind = true;
     for (int beats = 0; isBehind && beats < Rounds.TURN_BEATS; beats++) {
-      Thread.sleep(beat);
+      store.clock().sleep(beat);
       isBehind = isBehind(found);
     }
     List<MirrorFinding> left = Batch.again(tools, differences).findings();
@@ -194,7 +194,7 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
   /// A mirror that was broken meanwhile has sent nothing, without a failure.
   private void complete() throws SourceFault, InterruptedException {
     if (!progress.findings().isEmpty()) {
-      Thread.sleep(beat);
+      store.clock().sleep(beat);
       tryAgain();
     }
     if (!progress.findings().isEmpty()) {

@@ -2,7 +2,6 @@ package org.martlet.jobs.restore;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
@@ -10,6 +9,7 @@ import java.util.function.Function;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.runtime.Timing;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
@@ -31,7 +31,7 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
 
   private final SmallObjects objects;
   private final Function<ObjectPath, VersionedBucket> buckets;
-  private final InstantSource clock;
+  private final Timing clock;
   private final int rows;
   private final Runner runner;
   private final Rounds<String> rounds;
@@ -41,7 +41,7 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
   RestoreJobs(
       SmallObjects objects,
       Function<ObjectPath, VersionedBucket> buckets,
-      InstantSource clock,
+      Timing clock,
       Duration beat,
       int rows) {
     this.objects = objects;
@@ -49,14 +49,14 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
     this.clock = clock;
     this.rows = rows;
     this.runner = new Runner(clock, beat);
-    this.rounds = new Rounds<>(KIND, beat, this::openings, name -> name, this::visit);
+    this.rounds = new Rounds<>(KIND, clock, beat, this::openings, name -> name, this::visit);
   }
 
   public static RestoreJobs over(StorageService service) {
     return new RestoreJobs(
         service.own().in(RestoreStore.ACCOUNT, RestoreStore.CONTAINER, RestoreStore.MAX_BYTES),
         path -> new ClusterBucket(service, path),
-        service.own().clock(),
+        service.cluster().timing(),
         Runner.BEAT,
         History.ROWS);
   }

@@ -35,7 +35,7 @@ public record Jobs(
                 storage
                     .formats()
                     .isOnMost(storage.place(object, policy), DeviceIdentity.SCALE_FORMAT),
-            own.clock());
+            service.cluster().timing());
     service.misplaced().listen(moves::misplaced);
     EncryptionJob encryption =
         EncryptionJob.over(
@@ -43,7 +43,7 @@ public record Jobs(
             service.cache(),
             service.layers().encrypter(),
             most -> own.in(StorageService.ENCRYPTION_ACCOUNT, "jobs", most),
-            own.clock());
+            service.cluster().timing());
     return new Jobs(
         service,
         encryption,

@@ -23,6 +23,7 @@ import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
 import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.imports.Limits.LimitChange;
@@ -45,7 +46,7 @@ class ImportJobsTest {
   private final RemoteImport old = operator.from("old");
 
   private ImportJobs jobs() {
-    return new ImportJobs(objects, sides, () -> now, Duration.ofMillis(20));
+    return new ImportJobs(objects, sides, Timing.of(() -> now), Duration.ofMillis(20));
   }
 
   private void startProxy() {
@@ -441,7 +442,8 @@ class ImportJobsTest {
   void aFollowerHearsOfTheEndWithoutWaitingForABeat() throws Exception {
     proxies.removeFirst().close();
     fill("few", 20);
-    try (ImportJobs slow = new ImportJobs(objects, sides, () -> now, Duration.ofHours(1))) {
+    try (ImportJobs slow =
+        new ImportJobs(objects, sides, Timing.of(() -> now), Duration.ofHours(1))) {
       slow.resume(() -> 1);
       slow.from("old").start(Purpose.COPY, Selection.ALL, LimitChange.NONE);
       slow.awaitEnd("old");

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.BucketImport;
@@ -48,7 +49,7 @@ class ImportMemoryTest {
         new ImportJobs(
             new MemorySmallObjects(),
             sides,
-            InstantSource.fixed(Instant.EPOCH),
+            Timing.of(InstantSource.fixed(Instant.EPOCH)),
             Duration.ofMillis(100))) {
       jobs.resume(() -> 1);
       RemoteImport old = jobs.from("old");

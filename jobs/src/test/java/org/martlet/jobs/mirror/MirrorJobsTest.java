@@ -28,6 +28,7 @@ import org.martlet.common.mirror.MirrorStatus.MirrorState;
 import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.BucketImport;
@@ -45,7 +46,7 @@ class MirrorJobsTest {
           walks,
           new MirrorGaps(new MemorySmallObjects(), any -> List.of(sides.mirror())),
           new MirrorRefusals(new MemorySmallObjects()),
-          () -> now);
+          Timing.of(() -> now));
   private final MirrorJobs jobs = new MirrorJobs(sides, store, Duration.ofMillis(5));
 
   @BeforeEach

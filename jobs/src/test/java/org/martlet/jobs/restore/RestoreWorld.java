@@ -8,6 +8,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks.Kind;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.ManualClock;
+import org.martlet.common.runtime.Timing;
 import org.martlet.jobs.Runner;
 import org.martlet.storageservice.AnyCaller;
 import org.martlet.storageservice.MemorySmallObjects;
@@ -18,7 +19,8 @@ final class RestoreWorld {
   final ManualClock clock = new ManualClock();
   final MemoryBucket bucket = new MemoryBucket();
   final MemorySmallObjects objects = new MemorySmallObjects();
-  final RestoreJobs jobs = new RestoreJobs(objects, path -> bucket, clock, Runner.BEAT, 3);
+  final RestoreJobs jobs =
+      new RestoreJobs(objects, path -> bucket, Timing.of(clock), Runner.BEAT, 3);
 
   private volatile boolean isKilled;
 

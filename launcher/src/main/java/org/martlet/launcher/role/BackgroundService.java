@@ -1,6 +1,5 @@
 package org.martlet.launcher.role;
 
-import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,7 +190,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     horizon.start();
     return new BackgroundService(
         replicator,
-        ServiceLoops.start(made, runtime.metrics().registry()),
+        ServiceLoops.start(made, runtime.metrics().registry(), runtime.clock()),
         wiring,
         budget,
         storage,
@@ -340,7 +339,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       EventNotes notes =
           cluster.eventReceivers().isEmpty()
               ? EventNotes.NONE
-              : new ContainerEventNotes(backends, Ticker.systemTicker(), runtime.clock());
+              : new ContainerEventNotes(backends, runtime.ticker(), runtime.clock());
       PartHolds holds =
           new PartHolds(backends.cluster(), cluster.erasureTimes().grace(), Delays.system());
       List<Service> made = new ArrayList<>();

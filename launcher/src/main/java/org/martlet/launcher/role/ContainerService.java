@@ -1,6 +1,5 @@
 package org.martlet.launcher.role;
 
-import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -184,7 +183,7 @@ final class ContainerService implements AutoCloseable {
             runtime.disk(),
             runtime.databases(),
             runtime.clock(),
-            Ticker.systemTicker(),
+            runtime.ticker(),
             runtime.metrics().registry(),
             runtime.budgets()),
         new RingAccountTargets(

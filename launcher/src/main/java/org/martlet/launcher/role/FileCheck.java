@@ -25,6 +25,7 @@ import org.martlet.common.tls.TlsProblem;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ClusterConfig;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.server.ObjectServerConfig;
 import org.martlet.proxyserver.ProxyServerConfig;
@@ -197,9 +198,9 @@ public final class FileCheck {
   /// The cluster's file and its rings. Check it first, because it has values for the other files.
   ///
   /// @return empty if there is a problem with them
-  Optional<Cluster> cluster(Path file) {
+  Optional<Cluster> cluster(Path file, Platform platform) {
     try {
-      Cluster cluster = Cluster.load(file);
+      Cluster cluster = Cluster.load(file, platform);
       shared = cluster.sharedKeys();
       samples.add(cluster.config());
       cluster.config().audit().problem().ifPresent(problems::add);

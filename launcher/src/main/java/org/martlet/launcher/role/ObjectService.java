@@ -96,6 +96,7 @@ final class ObjectService implements AutoCloseable {
                 BufferedBodies.Memory.of(
                     runtime.loops(), config.memory().forLongBodies(NetworkBuffers.limit())),
                 runtime.clock(),
+                runtime.ticker(),
                 new SecureRandom(),
                 runtime.metrics().registry()),
             own);
@@ -281,6 +282,9 @@ final class ObjectService implements AutoCloseable {
         runtime.disk(),
         runtime.databases(),
         runtime.clock(),
+        runtime.ticker(),
+        runtime.clock()::timer,
+        Thread.ofPlatform().daemon().factory(),
         new SecureRandom(),
         cluster.id(),
         cluster.digestKey().reveal());

@@ -14,6 +14,7 @@ import org.martlet.common.runtime.Failures;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ClusterConfig;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.cluster.RingFetching;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.control.operator.UserMistake;
@@ -90,7 +91,7 @@ public final class ServerProcess {
   /// @throws UserMistake if any file is wrong
   public void checkOnly(CommandLine command) {
     FileCheck check = new FileCheck();
-    load(check);
+    load(check, Platform.system());
     List<String> warnings =
         Stream.of(
                 check.warningsOfFiles(),
@@ -110,9 +111,9 @@ public final class ServerProcess {
         embedded.orElseGet(() -> ProcessMemory.Disks.of(check.devices())));
   }
 
-  private Cluster load(FileCheck check) {
+  private Cluster load(FileCheck check, Platform platform) {
     check.environment(System.getenv());
-    Optional<Cluster> cluster = check.cluster(clusterFile);
+    Optional<Cluster> cluster = check.cluster(clusterFile, platform);
     files.accept(check);
     check.finish();
     return cluster.orElseThrow();
@@ -130,9 +131,44 @@ public final class ServerProcess {
     run(servers, false);
   }
 
+  /// Starts the servers in a process whose log and signals belong to the caller.
+  ///
+  /// @param running stops them
+  public void startIn(Platform platform, ProcessLog log, Running running, Servers servers)
+      throws IOException {
+    FileCheck check = new FileCheck();
+    Cluster cluster = load(check, platform);
+    SharedRuntime runtime = share(cluster, memory(check), log, running).runtime();
+    servers.start(cluster, runtime, running).run();
+    runtime.readiness().started();
+  }
+
+  private record Shared(SharedRuntime runtime, LiveFiles.LiveFile<ClusterConfig> file) {}
+
+  /// Starts what all servers of the process need.
+  private Shared share(Cluster cluster, ProcessMemory memory, ProcessLog log, Running running) {
+    AuditConfig audit = auditing.apply(cluster.config().audit());
+    SharedRuntime runtime =
+        running.add("runtime", new SharedRuntime(memory.databases(), cluster, log, audit));
+    if (brief) {
+      runtime.configuration().leaveOutDefaults();
+    }
+    LiveFiles.LiveFile<ClusterConfig> file =
+        runtime.configuration().read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read);
+    file.onChange(
+        ReloadedKeys.CLUSTER,
+        changed -> {
+          cluster.change(changed);
+          log.apply(changed.log());
+        });
+    cluster.watch(runtime.timer());
+    running.add("ring fetching", RingFetching.start(cluster, runtime.audit()));
+    return new Shared(runtime, file);
+  }
+
   private void run(Servers servers, boolean stays) {
     FileCheck check = new FileCheck();
-    Cluster cluster = load(check);
+    Cluster cluster = load(check, Platform.system());
     check.warnings().forEach(warning -> LOG.warn("{}", warning));
     // If a reload is requested while the process starts, it waits for the end of the start.
     CompletableFuture<Runnable> reload = new CompletableFuture<>();
@@ -150,28 +186,15 @@ public final class ServerProcess {
               heard ->
                   log.quietStart(
                       cluster.log(), Set.of(heard.getName()), UserRequests.LIST.path().toString()));
-      AuditConfig audit = auditing.apply(cluster.config().audit());
-      SharedRuntime runtime =
-          running.add("runtime", new SharedRuntime(memory.databases(), cluster, log, audit));
-      if (brief) {
-        runtime.configuration().leaveOutDefaults();
-      }
-      LiveFiles.LiveFile<ClusterConfig> file =
-          runtime.configuration().read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read);
-      file.onChange(
-          ReloadedKeys.CLUSTER,
-          changed -> {
-            cluster.change(changed);
-            log.apply(changed.log());
-          });
-      cluster.watch(runtime.timer());
-      running.add("ring fetching", RingFetching.start(cluster, runtime.audit()));
+      Shared shared = share(cluster, memory, log, running);
+      SharedRuntime runtime = shared.runtime();
       Runnable whenServing = servers.start(cluster, runtime, running);
       if (!stays) {
         whenServing.run();
         return;
       }
-      reload.complete(() -> reload(cluster, runtime, () -> log.apply(file.config().log())));
+      reload.complete(
+          () -> reload(cluster, runtime, () -> log.apply(shared.file().config().log())));
       running.serve(
           runtime.readiness(),
           () -> {

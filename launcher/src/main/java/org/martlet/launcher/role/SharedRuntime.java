@@ -2,7 +2,6 @@ package org.martlet.launcher.role;
 
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.Gauge;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,7 +19,6 @@ import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.budget.DiskBudgets;
 import org.martlet.common.disk.Disk;
-import org.martlet.common.disk.RealDisk;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
@@ -37,6 +35,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.runtime.Metrics;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Version;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.audit.ProcessAudit;
@@ -66,14 +65,15 @@ public final class SharedRuntime implements AutoCloseable {
   private static final int FILES_WAITING = 64;
   private static final int FILES_IDLE_SECONDS = 60;
 
-  private final InstantSource clock = InstantSource.system();
-  private final TimestampSource timestamps = new TimestampSource(clock);
+  private final Timing clock;
+  private final TimestampSource timestamps;
   private final Metrics metrics = new Metrics().withJvm().withVersion(Version.text());
-  private final Disk disk = new RealDisk();
+  private final Disk disk;
   private final DiskBudgets budgets = new DiskBudgets();
   private final Codecs codecs = Codecs.fastest();
   private final EventLoops loops;
-  private final LocalClient client;
+  private final LocalClient local;
+  private final HttpClient client;
   private final KeyValueEngine databases;
   private final ExecutorService files = makeFiles();
   private final RingPage rings;
@@ -115,6 +115,9 @@ public final class SharedRuntime implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // the threads end with this
   public SharedRuntime(
       KeyValueConfig memory, Cluster cluster, ProcessLog log, AuditConfig auditing) {
+    this.clock = cluster.timing();
+    this.timestamps = new TimestampSource(clock);
+    this.disk = cluster.platform().disk();
     this.instance = new ReconContext.Instance(Version.text(), UUID.randomUUID(), clock.instant());
     this.audit =
         ProcessAudit.start(
@@ -129,8 +132,9 @@ public final class SharedRuntime implements AutoCloseable {
     this.logsAllRequests = log::hasAllStorageRequests;
     this.key = cluster.signature(clock);
     this.loops = EventLoops.start();
-    this.client = new LocalClient(cluster.client(loops, metrics.registry()), Ticker.systemTicker());
-    timeouts.scheduleWithFixedDelay(client::sweep, 1, 1, TimeUnit.SECONDS);
+    this.local = new LocalClient(cluster.client(loops, metrics.registry()), Ticker.systemTicker());
+    this.client = cluster.platform().transport().apply(local);
+    timeouts.scheduleWithFixedDelay(local::sweep, 1, 1, TimeUnit.SECONDS);
     this.certificates = new Certificates(cluster.tls(), clock, metrics.registry());
     certificates.watch(timer);
     this.databases = new KeyValueEngine(memory);
@@ -165,7 +169,11 @@ public final class SharedRuntime implements AutoCloseable {
     this.log = new LogPage(log, instance.id(), cluster.signature(clock), cluster.signs());
   }
 
-  public InstantSource clock() {
+  Ticker ticker() {
+    return clock.ticker();
+  }
+
+  public Timing clock() {
     return clock;
   }
 
@@ -223,7 +231,7 @@ public final class SharedRuntime implements AutoCloseable {
   /// links.
   void reach(Endpoint address, HttpServer server, Addressee addressee) {
     server.acceptLinks(key, addressee::isOwn);
-    client.reach(address, server.localDoor());
+    local.reach(address, server.localDoor());
   }
 
   public KeyValueEngine databases() {

@@ -25,6 +25,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.Timing;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.device.DeviceWork;
 import org.martlet.replicator.sweep.HandoverCollector;
@@ -49,16 +50,16 @@ final class SweepService implements Service {
       new ServiceStatus(
           NAME, 0, 0, 0, false, Optional.empty(), Optional.empty(), 0, Optional.empty());
 
-  SweepService(Cluster cluster, CallEnvironment wire, Duration reclaimAge, InstantSource clock) {
+  SweepService(Cluster cluster, CallEnvironment wire, Duration reclaimAge, Timing clock) {
     this.policies = cluster.policies();
     this.clock = clock;
     SweptCluster swept = swept(cluster, wire, SweepService::batching, reclaimAge);
-    this.handovers = new HandoverCollector(swept, System::nanoTime, Thread::startVirtualThread);
+    this.handovers = new HandoverCollector(swept, clock.ticker()::read, Thread::startVirtualThread);
     this.sweeper =
         new Sweeper(
             swept,
             clock,
-            System::nanoTime,
+            clock.ticker()::read,
             new Random(),
             task -> Thread.ofVirtual().name(NAME).start(task));
   }
@@ -74,7 +75,7 @@ final class SweepService implements Service {
     var check =
         new OrphanCheck(
             swept(cluster, wire, alone -> alone, reclaimAge),
-            System::nanoTime,
+            runtime.ticker()::read,
             Thread::startVirtualThread);
     FunctionCounter.builder("martlet.replication.orphans.found", check, OrphanCheck::found)
         .description("records without a body that this server has refused")

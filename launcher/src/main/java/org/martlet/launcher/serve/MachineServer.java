@@ -2,6 +2,7 @@ package org.martlet.launcher.serve;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -10,13 +11,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsFiles;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
+import org.martlet.control.log.ProcessLog;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.FastDirectories;
 import org.martlet.control.machine.Home;
@@ -26,6 +30,7 @@ import org.martlet.control.machine.Network;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.role.ConsoleService;
 import org.martlet.launcher.role.ProxyService;
+import org.martlet.launcher.role.Running;
 import org.martlet.launcher.role.ServerProcess;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.serve.MachineService.Context;
@@ -72,6 +77,28 @@ public final class MachineServer {
         .serve(
             (cluster, runtime, running) ->
                 start(new Context(home, cluster, runtime, running), user, out));
+  }
+
+  /// Starts the same servers in a process whose log and signals belong to the caller.
+  ///
+  /// @param running stops them
+  public Context startIn(Home home, Platform platform, ProcessLog log, Running running)
+      throws IOException {
+    prepare(home);
+    CompletableFuture<Context> made = new CompletableFuture<>();
+    process(home)
+        .brief()
+        .auditedIn(home.audit())
+        .startIn(
+            platform,
+            log,
+            running,
+            (cluster, runtime, parts) -> {
+              made.complete(new Context(home, cluster, runtime, parts));
+              return start(
+                  made.join(), FirstUser.read(variables), new PrintWriter(Writer.nullWriter()));
+            });
+    return made.join();
   }
 
   /// Finds mistakes in the variables; call it before anything is written.

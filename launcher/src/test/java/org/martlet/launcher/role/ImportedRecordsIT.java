@@ -54,6 +54,7 @@ import org.martlet.common.replication.RowSpan;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.remote.ListedVersion;
@@ -437,7 +438,7 @@ class ImportedRecordsIT extends NodeCase {
             devices,
             service::holds,
             Duration.ZERO,
-            InstantSource.offset(runtime.clock(), Duration.ofHours(2)))) {
+            Timing.of(InstantSource.offset(runtime.clock(), Duration.ofHours(2))))) {
       watch.read();
     }
 

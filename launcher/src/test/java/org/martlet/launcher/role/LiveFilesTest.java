@@ -23,6 +23,7 @@ import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.SharedKeys;
 import org.martlet.common.tls.ServerTlsConfig;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.LoggerFactory;
 
@@ -152,7 +153,7 @@ class LiveFilesTest {
         Config::read,
         read -> ServerTlsConfig.NONE);
     check.optional(ConfigRole.OBJECT_SERVER, directory.resolve("also-missing.toml"), Config::read);
-    assertThat(check.cluster(directory.resolve("cluster.toml"))).isEmpty();
+    assertThat(check.cluster(directory.resolve("cluster.toml"), Platform.system())).isEmpty();
     assertThatThrownBy(check::finish)
         .isInstanceOf(UserMistake.class)
         .hasMessageContaining("rate")

@@ -69,6 +69,7 @@ import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.LoopTimer;
 import org.martlet.objectserver.outbox.ContainerNode;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.ObjectClusterView;
@@ -185,6 +186,7 @@ final class ObjectDevices implements AutoCloseable {
                 databases,
                 CLOCK,
                 Ticker.systemTicker(),
+                loop -> LoopTimer.system(),
                 Thread.ofPlatform().daemon().factory(),
                 new SecureRandom(),
                 "c1",

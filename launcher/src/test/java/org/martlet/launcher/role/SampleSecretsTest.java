@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.control.cluster.Platform;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
@@ -37,7 +38,7 @@ class SampleSecretsTest {
     home.edit(ConfigRole.OBJECT_SERVER, file -> file.set("server", "host", host));
     FileCheck check = new FileCheck();
     check.environment(environment);
-    check.cluster(home.clusterFile());
+    check.cluster(home.clusterFile(), Platform.system());
     check.node(home.etc());
     return check;
   }

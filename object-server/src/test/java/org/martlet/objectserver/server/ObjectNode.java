@@ -48,6 +48,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.runtime.LoopTimer;
 import org.martlet.objectserver.outbox.AnswerWait;
 import org.martlet.objectserver.outbox.ContainerNode;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -168,6 +169,7 @@ public final class ObjectNode implements AutoCloseable {
                 databases,
                 clock,
                 clock.ticker(),
+                loop -> LoopTimer.system(),
                 Thread.ofPlatform().daemon().factory(),
                 new SecureRandom(),
                 "c1",

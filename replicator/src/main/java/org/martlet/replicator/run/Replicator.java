@@ -18,6 +18,8 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.recon.ReplicationReport.RepairStatus;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 import org.martlet.replicator.run.ReplicationStatus.HoldingStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +70,7 @@ public final class Replicator implements AutoCloseable {
       ReplicatorConfig config,
       Budget budget,
       RootServers servers,
-      InstantSource clock,
+      Timing clock,
       MeterRegistry metrics) {
     this(
         config,
@@ -84,7 +86,7 @@ public final class Replicator implements AutoCloseable {
                 Optional.of(
                     Thread.ofVirtual()
                         .name("replicator-" + loop.name())
-                        .start(() -> runUntilStopped(loop, budget)))));
+                        .start(() -> runUntilStopped(loop, budget, clock)))));
   }
 
   Replicator(
@@ -214,7 +216,8 @@ public final class Replicator implements AutoCloseable {
     return works.stream().flatMap(work -> work.fragments.stream());
   }
 
-  private static void runUntilStopped(Loop loop, Budget budget) {
+  private static void runUntilStopped(Loop loop, Budget budget, Timing timing) {
+    LoopTimer timer = timing.timer("replicator-" + loop.name());
     while (!budget.isStopped()) {
       Duration pause;
       try {
@@ -225,7 +228,7 @@ public final class Replicator implements AutoCloseable {
         pause = Duration.ofSeconds(10);
       }
       try {
-        Thread.sleep(pause);
+        timer.await(pause);
       } catch (InterruptedException e) {
         return;
       }

@@ -4,6 +4,7 @@ import java.util.Set;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.StoragePolicies;
+import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.seal.SealingKeys;
 
@@ -23,5 +24,9 @@ public record ClusterSettings(
 
   public StoragePolicies policies() {
     return servers.policies();
+  }
+
+  public Timing timing() {
+    return servers.timing();
   }
 }

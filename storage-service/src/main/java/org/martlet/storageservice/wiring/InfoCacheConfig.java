@@ -24,12 +24,12 @@ public record InfoCacheConfig(Duration recheck, ByteSize maxSize) {
   }
 
   /// A cache that leases settings from these servers.
-  CachedInfo over(ListingServers servers) {
+  CachedInfo over(ListingServers servers, Ticker ticker) {
     CachedInfo.Timing timing =
         new CachedInfo.Timing(
             Comparators.min(recheck, Leases.TERM),
             recheck,
-            Ticker.systemTicker(),
+            ticker,
             task -> Thread.ofVirtual().name("lease-renewal").start(task));
     return new CachedInfo(servers, timing, maxSize.bytes());
   }

@@ -1,6 +1,5 @@
 package org.martlet.storageservice.wiring;
 
-import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.SecureRandom;
 import java.util.Comparator;
@@ -52,7 +51,7 @@ record KeyWiring(
         new KeyServices.Environment(
             name,
             process.clock(),
-            Ticker.systemTicker(),
+            cluster.timing().ticker(),
             new SecureRandom(),
             task -> Thread.ofVirtual().name("scope-key").start(task),
             process.meters()));
@@ -68,7 +67,8 @@ record KeyWiring(
             usual.signature(),
             usual.reclaimAge(),
             usual.erasureTimes(),
-            usual.topology());
+            usual.topology(),
+            usual.timing());
     return StorageService.over(
             ServiceSettings.DEFAULT,
             new ClusterSettings(

@@ -1,6 +1,5 @@
 package org.martlet.storageservice.wiring;
 
-import com.google.common.base.Ticker;
 import java.security.SecureRandom;
 import java.util.EnumMap;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.runtime.Sleeper;
 import org.martlet.remote.connect.Connections;
 import org.martlet.storageservice.AbandonedUploads;
 import org.martlet.storageservice.ObjectLayers;
@@ -148,8 +148,8 @@ public record StorageService(
     ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
     ListingPages pages = new OpenedPages(majority, stored);
-    LeasedListings leased = leased(storage, pages);
-    CachedInfo cache = config.cache().over(leased);
+    LeasedListings leased = leased(storage, pages, cluster.timing());
+    CachedInfo cache = config.cache().over(leased, cluster.timing().ticker());
     ListingServers listingServers = new CurrentListings(leased, cache);
     Accounts accounts =
         new Accounts(
@@ -175,7 +175,7 @@ public record StorageService(
             cache);
     ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
-        new OpenPartsCache(leased, cache, config.cache().recheck(), Ticker.systemTicker());
+        new OpenPartsCache(leased, cache, config.cache().recheck(), cluster.timing().ticker());
     MisplacedBodies misplaced = new MisplacedBodies();
     Coding coding = coding(config.objects(), cluster, process, storage, access, misplaced::report);
     ObjectLayers layers =
@@ -184,8 +184,8 @@ public record StorageService(
                 access,
                 cluster.policies(),
                 openParts,
-                new CurrentUsage(listingServers, cluster.policies(), Ticker.systemTicker()));
-    BucketNames names = names(config, layers, plain);
+                new CurrentUsage(listingServers, cluster.policies(), cluster.timing().ticker()));
+    BucketNames names = names(config, cluster, layers, plain);
     Containers containers =
         config.buckets().enabled()
             ? plain.followedBy(List.of(names, new AbandonedUploads(layers.objects(), plain)))
@@ -332,17 +332,18 @@ public record StorageService(
     return new Realms(
         own.in(Remotes.ACCOUNT, Realms.CONTAINER, Realms.MAX_BYTES),
         cluster.sealing(),
-        Ticker.systemTicker(),
+        cluster.timing().ticker(),
         new SecureRandom());
   }
 
-  private static LeasedListings leased(StorageCluster storage, ListingPages pages) {
+  private static LeasedListings leased(
+      StorageCluster storage, ListingPages pages, Sleeper sleeper) {
     return new LeasedListings(
         new ClusterListings(storage, pages),
         storage.withoutMajority(),
         storage.policies(),
         UUID.randomUUID().toString(),
-        Thread::sleep);
+        sleeper);
   }
 
   private static ObjectLayers layers(
@@ -381,10 +382,11 @@ public record StorageService(
     meters.register(storage.listingHedging(), "listings");
   }
 
-  private static BucketNames names(ServiceSettings config, ObjectLayers layers, Containers plain) {
+  private static BucketNames names(
+      ServiceSettings config, ClusterSettings cluster, ObjectLayers layers, Containers plain) {
     OpenObjectSearch search =
         new OpenObjectSearch(
-            layers.stored(), plain, config.cache().recheck(), Ticker.systemTicker());
+            layers.stored(), plain, config.cache().recheck(), cluster.timing().ticker());
     return new BucketNames(plain, search, config.buckets().uniqueNames());
   }
 
@@ -411,7 +413,7 @@ public record StorageService(
         new FragmentReader(storage, tools, hedging, Delays.system()),
         new Finalization(
             new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
-            Ticker.systemTicker()),
+            cluster.timing().ticker()),
         misplaced);
   }
 
@@ -421,6 +423,6 @@ public record StorageService(
         keys,
         new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
         () -> cache.containerInfo(ENCRYPTION_ACCOUNT, KeyWiring.KEYS).exists(),
-        Ticker.systemTicker());
+        cluster.timing().ticker());
   }
 }

@@ -106,7 +106,7 @@ final class Auditor implements Scrubber {
             ? AuditNote.NONE.notBefore(clock.millis())
             : AuditNote.decode(index.auditNote());
     Duration look = interval.compareTo(LOOK) < 0 ? interval : LOOK;
-    this.loop = new BackgroundLoop(name, look, this::passIfDue);
+    this.loop = pacers.loop(name, look, this::passIfDue);
     this.report = new AuditReport(note, 0, 0, 0, List.of());
   }
 

@@ -2,9 +2,8 @@ package org.martlet.objectserver.store.engine;
 
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.LoopTimer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,15 +21,19 @@ final class BackgroundLoop {
   private final String name;
   private final Duration interval;
   private final Runnable work;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition change = lock.newCondition();
+  private final LoopTimer timer;
   private volatile @Nullable Thread thread;
-  private boolean wanted;
+
   private volatile boolean stopped;
 
   /// @param name of the thread
   /// @param interval between the end of one turn and the start of the next
   BackgroundLoop(String name, Duration interval, Runnable work) {
+    this(name, interval, LoopTimer.system(), work);
+  }
+
+  BackgroundLoop(String name, Duration interval, LoopTimer timer, Runnable work) {
+    this.timer = timer;
     this.name = name;
     this.interval = interval;
     this.work = work;
@@ -51,43 +54,25 @@ final class BackgroundLoop {
 
   /// @return false once stopped
   private boolean awaitTurn() {
-    lock.lock();
     try {
-      long left = interval.toNanos();
-      while (!stopped && !wanted && left > 0) {
-        left = change.awaitNanos(left);
-      }
-      wanted = false;
+      timer.await(interval);
       return !stopped;
     } catch (InterruptedException e) {
       LOG.warn("interrupted: {} stops until the device is opened again", name, e);
       Thread.currentThread().interrupt();
       return false;
-    } finally {
-      lock.unlock();
     }
   }
 
   /// Starts the next turn at once, or right after the current one.
   void wake() {
-    lock.lock();
-    try {
-      wanted = true;
-      change.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    timer.wake();
   }
 
   /// Starts no more turns. The work asks [#isStopped] whether to give up the current one.
   void stop() {
-    lock.lock();
-    try {
-      stopped = true;
-      change.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    stopped = true;
+    timer.wake();
   }
 
   boolean isStopped() {

@@ -57,7 +57,7 @@ final class Compactor {
     this.index = parts.index();
     this.flusher = flusher;
     this.policy = new CompactionPolicy(config.garbageShare());
-    this.loop = new BackgroundLoop(name, config.interval(), this::pass);
+    this.loop = pacers.loop(name, config.interval(), this::pass);
     this.pacer = pacers.of(config.bytesPerSecond(), this::isSpaceShort);
     this.tools =
         new VolumeRewrite.Tools(parts, queue, damage, new BufferPool(), this::pace, this::goesOn);

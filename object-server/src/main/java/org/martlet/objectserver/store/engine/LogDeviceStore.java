@@ -138,7 +138,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
     this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
-    Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker());
+    Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config, pacers);
     this.auditor =

@@ -5,9 +5,11 @@ import com.google.common.util.concurrent.RateLimiter;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.LoopTimer;
 
 /// Cuts the long work of one thread into steps, each with a turn from the disk's budget, and keeps
 /// the rate that an operator has set.
@@ -28,8 +30,12 @@ final class Pacer {
   private long began;
   private long bytes;
 
-  /// Makes the pacers of one disk.
-  record Factory(DiskBudget budget, Ticker ticker) {
+  /// Makes the pacers of one disk, and the loops that use them.
+  record Factory(DiskBudget budget, Ticker ticker, Function<String, LoopTimer> timers) {
+    BackgroundLoop loop(String name, Duration interval, Runnable work) {
+      return new BackgroundLoop(name, interval, timers.apply(name), work);
+    }
+
     /// @param bytesPerSecond 0 for no limit
     /// @param isUrgent whether the work needs no turns now
     Pacer of(ByteSize bytesPerSecond, BooleanSupplier isUrgent) {

@@ -29,6 +29,7 @@ import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
+import org.martlet.common.runtime.LoopTimer;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.FaultCounts.Kind;
@@ -172,6 +173,7 @@ class FaultTableTest {
                 databases,
                 usual.clock(),
                 usual.ticker(),
+                loop -> LoopTimer.system(),
                 usual.threads(),
                 usual.random(),
                 usual.clusterId(),

@@ -29,6 +29,7 @@ import org.martlet.common.kv.InMemoryKeyValues;
 import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.kv.StandInThreads;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.LoopTimer;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.StoreEnvironment;
@@ -201,6 +202,7 @@ final class Machine {
         others,
         clock,
         ticker(),
+        loop -> LoopTimer.system(),
         StandInThreads::likeTheCaller,
         random,
         cluster,
@@ -222,6 +224,7 @@ final class Machine {
         databases,
         InstantSource.system(),
         standing,
+        loop -> LoopTimer.system(),
         Thread.ofPlatform().daemon().factory(),
         new SecureRandom(),
         CLUSTER,
