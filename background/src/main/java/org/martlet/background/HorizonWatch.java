@@ -143,7 +143,7 @@ public final class HorizonWatch implements AutoCloseable {
     }
     page.discard();
     if (page.status() != 404) {
-      throw Failure.ofStatus(page.status());
+      throw Failure.ofStatus(page.status(), "reading a listing");
     }
     return Optional.empty();
   }

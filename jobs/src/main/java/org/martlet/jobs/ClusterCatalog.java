@@ -43,7 +43,9 @@ record ClusterCatalog(
 
   @Override
   public List<String> accounts(String after) {
-    return directory.after(after).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+    return directory
+        .after(after)
+        .orElseThrow(() -> Failure.unavailable("the accounts cannot be listed"));
   }
 
   @Override
@@ -92,7 +94,7 @@ record ClusterCatalog(
     }
     page.discard();
     if (page.status() != 404 && page.status() != 410) {
-      throw Failure.ofStatus(page.status());
+      throw Failure.ofStatus(page.status(), "reading a listing");
     }
     return Stream.empty();
   }

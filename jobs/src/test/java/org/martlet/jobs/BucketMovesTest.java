@@ -195,7 +195,7 @@ class BucketMovesTest {
 
   @Test
   void aBucketMovesWithoutTheListingOfItsAccount() throws Exception {
-    cluster.faults.put("a", new Failure(Failure.Kind.UNAVAILABLE));
+    cluster.faults.put("a", Failure.unavailable("a fault of the test"));
     proxy().begin(BUCKET);
     await(BUCKET, Job::isComplete);
     assertThat(cluster.places).containsOnlyKeys(BODIES);
@@ -215,7 +215,7 @@ class BucketMovesTest {
     own.beforeReplacing =
         () -> {
           if (isStored.getAsBoolean()) {
-            throw new Failure(Failure.Kind.UNAVAILABLE);
+            throw Failure.unavailable("a fault of the test");
           }
         };
     var classes =
@@ -348,7 +348,7 @@ class BucketMovesTest {
   @Test
   void aNotedBodyThatFailsKeepsItsNoteAndHoldsUpNoOther() throws Exception {
     isFinalized = true;
-    cluster.faults.put("a/b/big-bad", new Failure(Failure.Kind.INVALID));
+    cluster.faults.put("a/b/big-bad", new Failure(Failure.Plain.INVALID));
     defer("big-bad");
     defer("big-good");
     node.misplaced(ObjectPath.object("a", "b", "big-gone"), Timestamp.of(Instant.now()));
@@ -434,7 +434,7 @@ class BucketMovesTest {
 
   @Test
   void showsFailuresAndTriesThemAgainMuchLater() throws Exception {
-    cluster.faults.put("a/b/big1", new Failure(Failure.Kind.UNAVAILABLE));
+    cluster.faults.put("a/b/big1", Failure.unavailable("a fault of the test"));
     proxy().begin(BUCKET);
     await(BUCKET, job -> job.state() == Job.State.DONE);
     assertThat(node.progress(BUCKET).orElseThrow().failed()).isEqualTo(1);

@@ -94,7 +94,7 @@ class EncryptionJobTest {
   }
 
   private EncryptionJob waitingAt(String object) throws InterruptedException {
-    cluster.faults.put(object, Failure.ofStatus(501));
+    cluster.faults.put(object, Failure.oldFormat());
     EncryptionJob proxy = proxy();
     proxy.start(ALL);
     Waiting.await("the wait", () -> job().progress().waiting().contains("finalize"));
@@ -244,7 +244,7 @@ class EncryptionJobTest {
 
   @Test
   void waitsForAListingButNotForOneObject() throws Exception {
-    cluster.faults.put("y", new Failure(Failure.Kind.UNAVAILABLE));
+    cluster.faults.put("y", Failure.unavailable("a fault of the test"));
     cluster.faults.put("a/b/1", new Failure(Failure.Kind.RIVAL, "It changes."));
     cluster.faults.put("z/b/1", new KeyFailure(KeyFailure.Reason.LOST));
     proxy().start(ALL);

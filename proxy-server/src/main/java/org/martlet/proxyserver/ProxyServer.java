@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.clusterclient.backend.PreviousRings;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.HttpHandler;
@@ -142,8 +143,8 @@ public final class ProxyServer implements AutoCloseable {
         new S3ByToken(config.s3(), s3, List.of(accessLog, new CatchErrors(), access.filter()));
     List<HttpServer> ports = new ArrayList<>();
     try {
-      HttpHandler api = handler(config, process, requests, shared);
-      HttpHandler s3Api = handler(config, process, requests, onlyS3);
+      HttpHandler api = handler(config, process, services, requests, shared);
+      HttpHandler s3Api = handler(config, process, services, requests, onlyS3);
       listen(
           config, process, api, s3Api, request -> shared.takesFromPages(request, requests), ports);
       PreviousRings previousRings =
@@ -158,7 +159,7 @@ public final class ProxyServer implements AutoCloseable {
           List.of(
               jobs::close, CoverageNote.publish(services), services::close, previousRings::close),
           jobs,
-          handler(config, process, requests, Filter.chain(List.of(byToken), shared)),
+          handler(config, process, services, requests, Filter.chain(List.of(byToken), shared)),
           access,
           changed -> {
             reloadable.change(changed);
@@ -413,8 +414,10 @@ public final class ProxyServer implements AutoCloseable {
   private static HttpHandler handler(
       ProxyServerConfig config,
       ProxyEnvironment process,
+      StorageService services,
       ExecutorService requests,
       Filter.Next dispatcher) {
+    DeviceAnswers answers = services.storage().client().answers();
     ClientApiConfig api = config.clientApi();
     TransactionIds ids =
         new TransactionIds(() -> ThreadLocalRandom.current().nextLong(), api.transactionIdSuffix());
@@ -423,7 +426,8 @@ public final class ProxyServer implements AutoCloseable {
             process.traces(), process.host() + ":" + config.listen().port(), process.clock());
     Filter.Next first = Filter.chain(List.of(tracing), dispatcher);
     return BlockingHandlers.on(
-        requests, new Pipeline(ids, process.clock(), api.proxies(), process.audit(), first));
+        requests,
+        new Pipeline(ids, process.clock(), api.proxies(), process.audit(), answers, first));
   }
 
   /// A port with TLS lets plain HTTP through to the paths of health checks, which can be keys.

@@ -17,6 +17,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
+import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -54,6 +55,8 @@ final class FakeStorage implements HttpHandler {
 
   /// The disk format that its device reports.
   volatile int format = 3;
+
+  volatile boolean refusesDeletions;
 
   record Stored(Headers headers, byte[] body) {}
 
@@ -100,7 +103,11 @@ final class FakeStorage implements HttpHandler {
                   ? post(path, request)
                   // It keeps no versions, and has a place for them.
                   : Response.empty(404, Headers.of("X-Backend-Timestamp", "0000000001.00000")));
-      case "DELETE" -> CompletableFuture.completedFuture(delete(path, request));
+      case "DELETE" ->
+          CompletableFuture.completedFuture(
+              refusesDeletions
+                  ? new Refused(503, "Drive is\nbusy").response()
+                  : delete(path, request));
       default -> CompletableFuture.completedFuture(read(path, request));
     };
   }

@@ -62,7 +62,7 @@ final class ArchivedVersions {
     if (!answer.isSuccess()) {
       answer.discard();
       if (answer.status() != 404) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("listing the archived versions ended with " + answer.status());
       }
       return List.of();
     }

@@ -108,7 +108,7 @@ public final class ContainerObjects implements SmallObjects {
     try {
       return Optional.of(new BlockingBody(found.body()).readAll(maxBytes));
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("one of the cluster's own objects broke off", e);
     }
   }
 
@@ -157,7 +157,7 @@ public final class ContainerObjects implements SmallObjects {
       Optional<WriteCondition> condition)
       throws InterruptedException {
     if (content.length > maxBytes) {
-      throw new Failure(Failure.Kind.TOO_LARGE);
+      throw new Failure(Failure.Plain.TOO_LARGE);
     }
     create();
     Headers attributes = Headers.of("Content-Type", TYPE);

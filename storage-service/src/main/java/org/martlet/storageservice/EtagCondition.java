@@ -86,7 +86,7 @@ final class EtagCondition implements WriteCondition {
     if (found.isPresent()) {
       Timestamp written = found.get().written();
       if (!isJudged.test(written) && !judgeCurrent().test(written)) {
-        throw new Failure(Failure.Kind.RIVAL);
+        throw new Failure(Failure.Plain.RIVAL);
       }
       if (wanted instanceof Is is && isShown(is.etag(), found.get().stored())) {
         return;
@@ -129,7 +129,7 @@ final class EtagCondition implements WriteCondition {
       throw failure;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.interrupted();
     }
   }
 

@@ -33,24 +33,24 @@ public record SurvivingReplica(StorageCluster cluster, InstantSource clock) {
           records.add(Optional.empty());
         }
       } catch (HttpFault e) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("the surviving replica broke off", e);
       }
     }
     if (records.size() > 1) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the surviving replicas differ");
     }
     return records.stream().flatMap(Optional::stream).findFirst();
   }
 
   private BackendAnswer ask(ObjectPath path, int policy) throws InterruptedException {
     if (!cluster.withoutMajority().isStrong(policy)) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("no replica of one of the cluster's own objects answers");
     }
     BackendRequest request =
         BackendRequest.read(
             true, Selection.ALL.encode(Timestamp.of(clock.instant()), false), path, policy, "-");
     return new EitherOfTwo(cluster.client())
         .read(cluster.place(path, policy), request)
-        .orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+        .orElseThrow(() -> Failure.unavailable("no surviving replica has a vote"));
   }
 }

@@ -340,7 +340,7 @@ public final class Uploads {
       objects.delete(inner, UploadKeys.record(upload.path(), upload.token()));
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.MISSING) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("the upload's record was not deleted", failure);
       }
     }
   }

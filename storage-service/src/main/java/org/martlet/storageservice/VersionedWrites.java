@@ -221,7 +221,7 @@ final class VersionedWrites extends ObjectLayer {
       case INVALID, DENIED, MISSING, GONE, CONFLICT, CONDITION, TOO_LARGE, OVER_QUOTA, OLD_FORMAT ->
           Archive.unusable();
       case WRONG_DIGEST, CLIENT_TOO_SLOW, CLIENT_GONE, UNAVAILABLE, RIVAL ->
-          new Failure(Failure.Kind.UNAVAILABLE);
+          Failure.unavailable("a version was not copied to or from the archive", failure);
       case FULL -> failure;
     };
   }

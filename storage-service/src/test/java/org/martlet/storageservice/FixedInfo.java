@@ -55,7 +55,7 @@ public final class FixedInfo implements InfoCache {
   public AccountInfo accountInfo(String account) {
     questions++;
     if (knowsNoAccounts) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     TreeMap<String, String> fields = find(ObjectPath.account(account));
     return fields == null
@@ -71,7 +71,7 @@ public final class FixedInfo implements InfoCache {
 
   private TreeMap<String, String> find(ObjectPath path) {
     if (isDown) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     return headers.get(path);
   }

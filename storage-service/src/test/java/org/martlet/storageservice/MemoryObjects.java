@@ -49,11 +49,11 @@ public final class MemoryObjects implements Objects {
 
   private Kept at(ObjectPath path) {
     if (refused.containsKey(path)) {
-      throw new Failure(refused.get(path));
+      throw new Failure(refused.get(path), "refused by the test");
     }
     Kept kept = all.get(path);
     if (kept == null) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     return kept;
   }
@@ -98,14 +98,14 @@ public final class MemoryObjects implements Objects {
   @Override
   public Stored write(Caller caller, ObjectPath path, NewObject object, Body body) {
     if (object.condition().filter(condition -> !holds(condition, path)).isPresent()) {
-      throw new Failure(Failure.Kind.CONDITION);
+      throw new Failure(Failure.Plain.CONDITION);
     }
     try {
       byte[] bytes = new BlockingBody(body).readAll(100 << 20);
       all.put(path, new Kept(object.attributes(), bytes));
       return new Stored(Md5.hex(bytes), Timestamp.ofTicks(1));
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.CLIENT_GONE);
+      throw new Failure(Failure.Plain.CLIENT_GONE);
     }
   }
 
@@ -119,7 +119,7 @@ public final class MemoryObjects implements Objects {
     caller.must(Effect.of(Action.DELETE_OBJECT, path), ContainerInfo.missing());
     at(path);
     if (refused.containsKey(path)) {
-      throw new Failure(refused.get(path));
+      throw new Failure(refused.get(path), "refused by the test");
     }
     all.remove(path);
     return Deleted.WITHOUT_MARKER;

@@ -47,7 +47,7 @@ public final class MemorySmallObjects implements SmallObjects {
 
   private void check() {
     if (isDown) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
   }
 

@@ -306,7 +306,7 @@ class QuotaObjectsTest {
     @Override
     public AccountInfo accountInfo(String name) {
       if (!accountIsKnown) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("a fault of the test");
       }
       Headers answer =
           Headers.of(
@@ -372,7 +372,7 @@ class QuotaObjectsTest {
       try {
         new BlockingBody(body).readAll(1_000);
       } catch (HttpFault e) {
-        throw new Failure(Failure.Kind.CLIENT_GONE);
+        throw new Failure(Failure.Plain.CLIENT_GONE);
       }
       return new Stored("", Timestamp.ZERO);
     }

@@ -53,14 +53,14 @@ interface MirrorList {
       if (page.status() == 404) {
         return List.of();
       }
-      throw Failure.ofStatus(page.status());
+      throw Failure.ofStatus(page.status(), "listing the mirrors");
     }
     try {
       return ListedRows.page(page.body(), MAX_PAGE_BYTES).stream()
           .map(row -> Mirrors.Listed.parse(row.name()))
           .toList();
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE, e.getMessage());
+      throw new Failure(Failure.Kind.UNAVAILABLE, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -113,7 +113,7 @@ class MirrorSenderSimTest implements Outlet {
   @Override
   public void reportGap(QueueId queue) {
     if (!takesGaps) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     gaps.add(queue);
   }

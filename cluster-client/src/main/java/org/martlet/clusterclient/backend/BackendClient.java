@@ -22,6 +22,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.Standing;
+import org.martlet.common.runtime.Failures;
 
 /// Sends one request to one device, with signature, id and timeouts, and counts failures.
 ///
@@ -37,6 +38,7 @@ public final class BackendClient {
   private final Attendance attendance = new Attendance();
   private final ContestedNames contested;
   private final ObjectGets gets;
+  private final DeviceAnswers answers;
   private final Topology topology;
   private final Distances distances;
 
@@ -46,7 +48,8 @@ public final class BackendClient {
       ErrorLimiter limiter,
       BackendConfig config,
       WaitClock clock) {
-    this(http, signature, limiter, config, clock, Topology.UNKNOWN);
+    this(
+        http, signature, limiter, config, clock, Topology.UNKNOWN, new DeviceAnswers(clock::nanos));
   }
 
   BackendClient(
@@ -55,11 +58,13 @@ public final class BackendClient {
       ErrorLimiter limiter,
       BackendConfig config,
       WaitClock clock,
-      Topology topology) {
+      Topology topology,
+      DeviceAnswers answers) {
     this.topology = topology;
     this.distances = new Distances(topology, config.readAffinity());
     this.http = http;
     this.clock = clock;
+    this.answers = answers;
     this.contested = new ContestedNames(clock);
     this.signature = signature;
     this.limiter = limiter;
@@ -90,6 +95,10 @@ public final class BackendClient {
     return clock;
   }
 
+  public DeviceAnswers answers() {
+    return answers;
+  }
+
   ErrorLimiter limiter() {
     return limiter;
   }
@@ -112,7 +121,7 @@ public final class BackendClient {
     if (request.method().equals("HEAD") && distances.isFar(node.device())) {
       measure(node, call);
     }
-    return counted(node, bodyBytes, call);
+    return counted(node, message, bodyBytes, call);
   }
 
   private void measure(BackendNode node, HttpClient.Call call) {
@@ -128,22 +137,24 @@ public final class BackendClient {
 
   /// Sends the head. The body waits for the device's consent.
   public HttpClient.Upload open(BackendNode node, int slot, BackendRequest request) {
-    return counted(
-        node, -1, http.open(node.endpoint(), signed(node, message(node, slot, request)), timeouts));
+    return open(node, message(node, slot, request));
   }
 
   /// The same for a request that is complete but for its signature.
   HttpClient.Upload open(BackendNode node, Request message) {
-    return counted(node, -1, http.open(node.endpoint(), signed(node, message), timeouts));
+    return counted(node, message, -1, http.open(node.endpoint(), signed(node, message), timeouts));
   }
 
   /// Sends such a request, which is short and may be repeated.
   HttpClient.Call exchange(BackendNode node, Request message) {
-    return counted(node, 0, http.exchange(node.endpoint(), message, timeouts, signature));
+    return counted(node, message, 0, http.exchange(node.endpoint(), message, timeouts, signature));
   }
 
-  ObjectGets gets() {
-    return gets;
+  /// Sends such a request for a body of this length.
+  HttpClient.Call get(BackendNode node, Request message, long length) {
+    HttpClient.Call call = gets.send(node, message, length);
+    answers.sent(node, message, call.response());
+    return call;
   }
 
   /// Notes a response that is no vote.
@@ -187,7 +198,7 @@ public final class BackendClient {
     Headers headers = Headers.of(BackendHeaders.TRANSACTION, transactionId);
     signature.sign(node.endpoint(), method, target, body.length(), headers);
     Request message = new Request(method, target, headers, body);
-    return counted(node, body.length(), http.send(node.endpoint(), message, timeouts));
+    return counted(node, message, body.length(), http.send(node.endpoint(), message, timeouts));
   }
 
   /// For blocking requests of the kind that replicas send to each other, at any rate.
@@ -202,7 +213,9 @@ public final class BackendClient {
         node.device().device());
   }
 
-  private <C extends HttpClient.Call> C counted(BackendNode node, long bodyBytes, C call) {
+  private <C extends HttpClient.Call> C counted(
+      BackendNode node, Request message, long bodyBytes, C call) {
+    answers.sent(node, message, call.response());
     if (!isPunctual(node)) {
       unanswered.add(node.device(), bodyBytes, call.response());
     }
@@ -245,6 +258,7 @@ public final class BackendClient {
   void overdue(BackendNode node, CompletableFuture<?> answer) {
     if (!answer.isDone()) {
       attendance.note(node.device(), State.LATE);
+      answers.troubled(node, "is late");
     }
   }
 
@@ -294,6 +308,9 @@ public final class BackendClient {
     int counted = isOurMistake(status) ? 503 : status;
     Vote vote = Votes.of(node.voter(), counted, request.path(), status, response.headers());
     attended(node, vote);
+    if (counted >= 500 || (vote.standing() == Standing.FILLING && !node.handoff())) {
+      answers.troubled(node, response);
+    }
     if (status == 409 && request.path().object() != null) {
       contested.add(request.path());
     }
@@ -320,7 +337,11 @@ public final class BackendClient {
 
   /// Notes that a device did not answer. If we gave up ourselves, the device is not to blame.
   public void note(BackendNode node, Throwable problem) {
-    if (!wasAborted(problem) && HttpFault.of(problem).kind() != HttpFault.Kind.EXHAUSTED) {
+    if (wasAborted(problem)) {
+      return;
+    }
+    answers.troubled(node, Failures.reason(Failures.cause(problem)));
+    if (HttpFault.of(problem).kind() != HttpFault.Kind.EXHAUSTED) {
       limiter.failed(node.device(), String.valueOf(cause(problem).getMessage()));
       boolean hangs = HttpFault.of(problem).kind() == HttpFault.Kind.TIMEOUT;
       attendance.note(node.device(), hangs ? State.HUNG : State.FAILED);

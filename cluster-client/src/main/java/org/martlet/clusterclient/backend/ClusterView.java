@@ -55,10 +55,21 @@ public record ClusterView(
       ErrorLimiter limiter,
       MissedCopies missed,
       InstantSource clock) {
+    return client(http, config, limiter, missed, clock, new DeviceAnswers(System::nanoTime));
+  }
+
+  /// The same for one of several clients that serve the same requests.
+  public StorageCluster client(
+      HttpClient http,
+      BackendConfig config,
+      ErrorLimiter limiter,
+      MissedCopies missed,
+      InstantSource clock,
+      DeviceAnswers answers) {
     return new StorageCluster(
         rings,
         hasher,
-        new BackendClient(http, signature, limiter, config, WaitClock.system(), topology),
+        new BackendClient(http, signature, limiter, config, WaitClock.system(), topology, answers),
         new WithoutMajority(policies, clock),
         new ReadOrder(Ticker.systemTicker(), ThreadLocalRandom::current),
         missed,

@@ -134,8 +134,7 @@ public final class FragmentDevices {
 
   /// Reads a range of a fragment. Each byte has matched the checksum of its block.
   public HttpClient.Call get(BackendNode node, FragmentName name, ByteRange range) {
-    return noted(
-        node, client.gets().send(node, request(node, to -> to.get(name, range)), range.length()));
+    return noted(node, client.get(node, request(node, to -> to.get(name, range)), range.length()));
   }
 
   /// The CRC-32C of each block of a response to [#get]; none if the device has not sent them.

@@ -57,6 +57,8 @@ final class RowCalls {
     int status = UpdateBatch.decodeResults(answer.body, 1).getFirst();
     if (status / 100 == 2) {
       client.limiter().accepted(node.device());
+    } else {
+      client.answers().failed(transactionId, node, "row", Integer.toString(status));
     }
     return switch (status) {
       case 201 -> Result.STORED;

@@ -195,6 +195,7 @@ public final class UploadFanout implements AutoCloseable {
   private void blame(@Nullable Replica replica, String why) {
     if (replica != null) {
       talk.client().limiter().failed(replica.node().device(), why);
+      talk.client().answers().failed(talk.request().transactionId(), replica.node(), "body", why);
     }
   }
 

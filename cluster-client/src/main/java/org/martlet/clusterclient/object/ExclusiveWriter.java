@@ -133,7 +133,7 @@ public final class ExclusiveWriter {
           pause.after(attempt);
         }
       }
-      throw new Refusal(Reason.UNAVAILABLE);
+      throw Refusal.unavailable("no attempt to claim and write the name got a majority");
     }
 
     private Optional<T> attempt() throws InterruptedException, Refusal {
@@ -172,21 +172,21 @@ public final class ExclusiveWriter {
         }
       } else if (!known.contains(claim.seen())) {
         // The change may have been stored and replaced since, or may still appear.
-        throw new Refusal(Reason.UNAVAILABLE);
+        throw Refusal.unavailable("the name has changed after a write with an unknown outcome");
       }
       Sent<T> sent = change.send(claim);
       if (sent.outcome == Outcome.TAKEN) {
         return Optional.of(sent.result);
       }
       if (sent.outcome == Outcome.UNLISTED) {
-        throw new Refusal(Reason.UNAVAILABLE);
+        throw Refusal.unavailable("no majority of the container has the row");
       }
       if (sent.outcome == Outcome.FULL) {
         throw new Refusal(Reason.FULL);
       }
       if (sent.outcome == Outcome.UNKNOWN) {
         if (!repeatable) {
-          throw new Refusal(Reason.UNAVAILABLE);
+          throw Refusal.unavailable("the write has an unknown outcome, and cannot be repeated");
         }
         known.add(claim.seen());
         known.add(claim.at());

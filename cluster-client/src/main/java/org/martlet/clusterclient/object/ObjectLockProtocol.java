@@ -89,7 +89,7 @@ public final class ObjectLockProtocol {
       }
       pause.after(attempt);
     }
-    throw new Refusal(Reason.UNAVAILABLE);
+    throw Refusal.unavailable("no attempt got a majority for the lockable version");
   }
 
   /// Sets registers that lock a version.
@@ -134,7 +134,7 @@ public final class ObjectLockProtocol {
       }
       pause.after(attempt);
     }
-    throw new Refusal(Reason.UNAVAILABLE);
+    throw Refusal.unavailable("no attempt got a majority for the lockable version");
   }
 
   /// Whether a version has a lock. A majority says so: a replica may have missed the lock.
@@ -147,7 +147,7 @@ public final class ObjectLockProtocol {
       }
       pause.after(attempt);
     }
-    throw new Refusal(Reason.UNAVAILABLE);
+    throw Refusal.unavailable("no majority tells the version's lock");
   }
 
   /// The last decision about a version, according to the devices that gave a promise.
@@ -157,7 +157,9 @@ public final class ObjectLockProtocol {
     VersionStanding standing =
         VersionStanding.latest(claim.told()).orElseThrow(() -> new Refusal(Reason.OLD_SERVERS));
     if (standing.state() == State.ABSENT) {
-      throw new Refusal(claim.isOfAll() ? Reason.MISSING : Reason.UNAVAILABLE);
+      throw claim.isOfAll()
+          ? new Refusal(Reason.MISSING)
+          : Refusal.unavailable("only a device that is away may have the version");
     }
     return standing;
   }
@@ -207,7 +209,7 @@ public final class ObjectLockProtocol {
     private static boolean isTaken(Outcome outcome) throws Refusal {
       return switch (outcome) {
         case TAKEN -> true;
-        case UNLISTED -> throw new Refusal(Reason.UNAVAILABLE);
+        case UNLISTED -> throw Refusal.unavailable("no majority of the container has the row");
         case FULL -> throw new Refusal(Reason.FULL);
         case REFUSED, UNKNOWN -> false;
         case FORBIDDEN -> throw new Refusal(Reason.LOCKED);

@@ -78,7 +78,7 @@ public final class PlainWriter {
     Optional<Timestamp> latest = clocks.ask(write.placement, write.question(), isStrong);
     if (latest.isEmpty() && isStrong) {
       without.goesOn(target.policy(), WithoutMajority.Work.WRITE);
-      throw new Refusal(Refusal.Reason.UNAVAILABLE);
+      throw Refusal.unavailable("no majority tells the object's latest clock");
     }
     latest.ifPresent(write::raise);
     return write;

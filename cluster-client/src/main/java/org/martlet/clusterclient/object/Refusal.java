@@ -26,8 +26,17 @@ public final class Refusal extends Exception {
   }
 
   public Refusal(Reason reason) {
-    super(reason.name(), null, false, false);
+    this(reason, reason.name());
+  }
+
+  private Refusal(Reason reason, String message) {
+    super(message, null, false, false);
     this.reason = reason;
+  }
+
+  /// @param step what has failed, for the log
+  public static Refusal unavailable(String step) {
+    return new Refusal(Reason.UNAVAILABLE, step);
   }
 
   public Reason reason() {

@@ -33,7 +33,7 @@ public final class AgreedHeads {
   public ObjectHead read(Ledger.Name name, VersionId version, Timestamp now)
       throws InterruptedException, Refusal {
     if (!cluster.policies().contains(name.policy())) {
-      throw new Refusal(Refusal.Reason.UNAVAILABLE);
+      throw Refusal.unavailable("the manifest's storage policy is unknown");
     }
     Headers selection = Selection.ALL.withVersion(Optional.of(version)).encode(now, true);
     selection.set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
@@ -46,6 +46,6 @@ public final class AgreedHeads {
     return agreed
         .filter(answer -> answer.isSuccess() || answer.status() == 404)
         .map(BackendAnswer::head)
-        .orElseThrow(() -> new Refusal(Refusal.Reason.UNAVAILABLE));
+        .orElseThrow(() -> Refusal.unavailable("no majority agrees on the manifest"));
   }
 }

@@ -108,7 +108,7 @@ public final class ClusterLedgers implements Ledgers {
   public Ledger change(LedgerMark mark, UnaryOperator<Ledger> change)
       throws InterruptedException, Refusal {
     if (!cluster.policies().contains(mark.policy())) {
-      throw new Refusal(Refusal.Reason.UNAVAILABLE);
+      throw Refusal.unavailable("the ledger's storage policy is unknown");
     }
     return change(object(mark.upload(), mark.policy()), change, ATTEMPTS);
   }
@@ -128,7 +128,7 @@ public final class ClusterLedgers implements Ledgers {
       }
       pause.after(attempt);
     }
-    throw new Refusal(Refusal.Reason.UNAVAILABLE);
+    throw Refusal.unavailable("no attempt to change the ledger got a majority");
   }
 
   @Override

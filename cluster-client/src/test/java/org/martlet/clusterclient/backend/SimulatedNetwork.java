@@ -101,7 +101,14 @@ public final class SimulatedNetwork {
     BackendConfig config = BackendConfig.defaults();
     ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
     return RegisterDevices.cluster(
-        new BackendClient(transport, BackendSignature.none(clock), limiter, config, time, topology),
+        new BackendClient(
+            transport,
+            BackendSignature.none(clock),
+            limiter,
+            config,
+            time,
+            topology,
+            new DeviceAnswers(time::nanos)),
         rings,
         new WithoutMajority(StoragePolicies.single(Consistency.STRONG), clock),
         new ReadOrder(time, () -> random),

@@ -1,7 +1,14 @@
 package org.martlet.common.http;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.CharMatcher;
+
 /// Ends the handling of a request with an unsuccessful answer; has no stack trace.
 public final class Refused extends RuntimeException {
+  /// Repeats the text of a 401 or 5xx for the sender's log: a response to HEAD has no body.
+  public static final String REASON = "X-Backend-Reason";
+
+  private static final int MAX_REASON = 160;
   private static final long serialVersionUID = 1;
 
   private final int status;
@@ -43,6 +50,12 @@ public final class Refused extends RuntimeException {
     Response response =
         withBody ? Response.text(status, getMessage() + "\n") : Response.empty(status);
     response.headers().addAll(headers);
+    if (status >= 500 || status == 401) {
+      String reason = Ascii.truncate(String.valueOf(getMessage()), MAX_REASON, "...");
+      response
+          .headers()
+          .set(REASON, CharMatcher.inRange(' ', '~').negate().replaceFrom(reason, '?').strip());
+    }
     return response;
   }
 }

@@ -24,7 +24,7 @@ final class StoredLayout {
   Optional<Layout> read(Optional<Layout> copy) throws InterruptedException {
     return document.update(
         1,
-        () -> new Failure(Failure.Kind.RIVAL),
+        () -> new Failure(Failure.Plain.RIVAL),
         stored -> copy.filter(own -> own.revision() > revision(stored)));
   }
 

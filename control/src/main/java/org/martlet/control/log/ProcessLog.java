@@ -41,8 +41,9 @@ public final class ProcessLog implements AutoCloseable {
   public static final List<String> STORAGE_ACCESS =
       List.of("martlet.object.access", "martlet.container.access", "martlet.account.access");
 
-  /// The logger with a line for each request to a proxy.
-  private static final String PROXY_ACCESS = "martlet.proxy.access";
+  /// The loggers with lines about requests to a proxy.
+  private static final List<String> PROXY_REQUESTS =
+      List.of("martlet.proxy.access", "martlet.proxy.failure");
 
   private static final String MAX_FILE_SIZE = "64MB";
   private static final String TOTAL_SIZE = "256MB";
@@ -136,7 +137,7 @@ public final class ProcessLog implements AutoCloseable {
         .forEach(logger -> logger.setLevel(null));
     context.getLogger(ROOT).setLevel(config.level().level());
     context.getLogger("io.netty").setLevel(Level.WARN);
-    context.getLogger(PROXY_ACCESS).setLevel(Level.INFO);
+    PROXY_REQUESTS.forEach(name -> context.getLogger(name).setLevel(Level.INFO));
     storageAccess = config.storageAccess();
     Level access = storageAccess == LogConfig.StorageAccess.NONE ? Level.OFF : Level.INFO;
     STORAGE_ACCESS.forEach(name -> context.getLogger(name).setLevel(access));

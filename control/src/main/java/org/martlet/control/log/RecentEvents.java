@@ -18,13 +18,16 @@ import org.martlet.control.log.LogEvent.Seen;
 /// Remembers the latest warnings and errors of the process, and the latest requests that it
 /// answered with a server error.
 ///
-/// - Bound: [#MOST] of each, with texts of up to [#LONGEST] characters. Equal ones count as one, so
-///   that an error that repeats does not displace all others. Nothing that an event refers to
-///   outlives the call.
+/// - Bound: [#MOST] of each, with texts of up to [#LONGEST] characters, or [#LONGEST_FAILURE].
+///   Equal ones count as one, so that an error that repeats does not displace all others. Nothing
+///   that an event refers to outlives the call.
 /// - Threads: any.
 final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
   static final int MOST = 200;
   static final int LONGEST = 500;
+
+  /// A failed request comes with the answers of its devices.
+  private static final int LONGEST_FAILURE = 4000;
 
   private final Map<LogEvent, Seen> warnings = new LinkedHashMap<>();
   private final Map<LogEvent, Seen> failures = new LinkedHashMap<>();
@@ -37,14 +40,17 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
       String error = error(event.getThrowableProxy());
       note(
           warnings,
-          event(event, level, event.getFormattedMessage(), error, arguments),
+          event(event, level, shortened(event.getFormattedMessage()), error, arguments),
           event.getInstant());
     } else if (arguments != null
         && arguments.length == 1
         && arguments[0] instanceof LogFields request) {
       String failure = request.failure();
       if (failure != null) {
-        note(failures, event(event, "error", failure, null, arguments), event.getInstant());
+        note(
+            failures,
+            event(event, "error", shortened(failure, LONGEST_FAILURE), null, arguments),
+            event.getInstant());
       }
     }
   }
@@ -55,8 +61,7 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
       String message,
       @Nullable String error,
       Object @Nullable [] arguments) {
-    return new LogEvent(
-        level, event.getLoggerName(), shortened(message), error, transaction(arguments));
+    return new LogEvent(level, event.getLoggerName(), message, error, transaction(arguments));
   }
 
   private static @Nullable String transaction(Object @Nullable [] arguments) {
@@ -98,7 +103,11 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
   }
 
   private static String shortened(String text) {
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
+    return shortened(text, LONGEST);
+  }
+
+  private static String shortened(String text, int most) {
+    return text.length() <= most ? text : text.substring(0, most - 1) + "…";
   }
 
   private synchronized void note(Map<LogEvent, Seen> all, LogEvent event, Instant time) {

@@ -160,7 +160,7 @@ final class PartsSurvey {
   private Response list(ObjectPath path, String query) {
     Response response = System.nanoTime() - end < 0 ? nodes.list(path, query, asked) : null;
     if (response == null || !(response.isSuccess() || response.status() == 404)) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a listing of parts was not read in time");
     }
     return response;
   }

@@ -155,7 +155,7 @@ class CapacityHistoryTest {
     @Override
     public Optional<byte[]> read(String name) {
       if (isDown) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("a fault of the test");
       }
       return Optional.ofNullable(all.get(name));
     }

@@ -92,7 +92,7 @@ final class Cutter implements Run.Work<ImportJob>, SourceWalk.Visitor {
     NameRange stored =
         new StoredDocument.Snapshot<>(record, Optional.empty()).replace(wanted)
             ? wanted
-            : record.read().orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
+            : record.read().orElseThrow(() -> new Failure(Failure.Plain.RIVAL));
     run.save(
         job ->
             job.counted(

@@ -48,7 +48,11 @@ record ImportStore(SmallObjects objects, String remote, InstantSource clock) {
 
   @CanIgnoreReturnValue
   Optional<ImportJob> update(StoredDocument.Change<ImportJob> change) throws InterruptedException {
-    return job().update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change);
+    return job()
+        .update(
+            ATTEMPTS,
+            () -> Failure.unavailable("others keep changing the import's record"),
+            change);
   }
 
   /// Changes the job only while it is in this pass.

@@ -62,7 +62,7 @@ record ClusterSides(StorageService service, Mirroring mirroring) implements Side
     BackendAnswer page = page(bucket, query);
     if (!page.isSuccess() || !RowClocks.TYPE.equals(page.headers().get("Content-Type"))) {
       page.discard();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a listing gave no clocks of rows, with status " + page.status());
     }
     try {
       return List.of(

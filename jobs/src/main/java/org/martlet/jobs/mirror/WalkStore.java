@@ -45,7 +45,9 @@ record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals,
   @CanIgnoreReturnValue
   Optional<MirrorWalk> update(Listed of, Purpose purpose, StoredDocument.Change<MirrorWalk> change)
       throws InterruptedException {
-    return walk(of, purpose).update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change);
+    return walk(of, purpose)
+        .update(
+            ATTEMPTS, () -> Failure.unavailable("others keep changing the walk's record"), change);
   }
 
   /// Also of mirrors that have ended.

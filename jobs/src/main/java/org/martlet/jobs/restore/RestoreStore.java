@@ -100,7 +100,8 @@ record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
   @CanIgnoreReturnValue
   static <T> Optional<T> update(StoredDocument<T> document, StoredDocument.Change<T> change)
       throws InterruptedException {
-    return document.update(ATTEMPTS, () -> new Failure(Failure.Kind.UNAVAILABLE), change);
+    return document.update(
+        ATTEMPTS, () -> Failure.unavailable("others keep changing the restore's record"), change);
   }
 
   private String id(Restore restore) {

@@ -123,7 +123,7 @@ class ReportsSimTest {
             () -> {
               world.now = world.now.plus(Duration.ofMinutes(1));
               if (steps.incrementAndGet() == 9) {
-                throw new Failure(Failure.Kind.UNAVAILABLE);
+                throw Failure.unavailable("a fault of the test");
               }
             });
     boolean isDone = false;
@@ -245,7 +245,7 @@ class ReportsSimTest {
               world.states.all.values().stream()
                   .anyMatch(state -> new String(state, StandardCharsets.UTF_8).contains("LISTED"));
           if (isListed) {
-            throw new Failure(Failure.Kind.DENIED);
+            throw new Failure(Failure.Plain.DENIED);
           }
         };
     assertThatThrownBy(() -> world.write(DAILY, refusal)).isInstanceOf(Failure.class);
@@ -257,7 +257,7 @@ class ReportsSimTest {
         changed,
         () -> {
           if (left[0]-- == 1) {
-            throw new Failure(Failure.Kind.DENIED);
+            throw new Failure(Failure.Plain.DENIED);
           }
         });
     assertThat(world.manifests()).isEmpty();

@@ -91,7 +91,7 @@ final class MemorySides implements Sides {
   public Sent send(Subject subject) throws SourceFault {
     reach(subject.name());
     if (failing.contains(subject.name())) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     if (refused.contains(subject.name())) {
       return Sent.refused("No key.");

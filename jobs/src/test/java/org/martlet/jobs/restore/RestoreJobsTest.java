@@ -53,7 +53,7 @@ class RestoreJobsTest {
     bucket.afterChange =
         () -> {
           if (attempts.incrementAndGet() == 1) {
-            throw new Failure(Failure.Kind.UNAVAILABLE);
+            throw Failure.unavailable("a fault of the test");
           }
         };
 

@@ -67,7 +67,7 @@ class RestoresSimTest {
     if (lot == 0) {
       world.kill();
     } else if (lot == 1) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
   }
 

@@ -187,7 +187,7 @@ class CodingStoreIT extends LayersCase {
                 object()
                     .withLater(
                         () -> {
-                          throw new Failure(Failure.Kind.INVALID);
+                          throw new Failure(Failure.Plain.INVALID);
                         }),
                 Body.of(BODY)));
 

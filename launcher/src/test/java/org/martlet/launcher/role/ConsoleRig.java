@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigReader;
 import org.martlet.common.http.BlockingHandlers;
@@ -170,6 +171,7 @@ final class ConsoleRig {
             clock,
             TrustedProxies.NONE,
             entry -> audited.add(entry.fields()),
+            new DeviceAnswers(System::nanoTime),
             router));
   }
 

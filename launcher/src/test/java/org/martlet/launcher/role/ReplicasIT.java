@@ -355,7 +355,7 @@ class ReplicasIT extends MirrorCase {
     @Override
     public void must(Effect effect, ContainerInfo container) {
       if (effect.action() != Action.REPLICATE_OBJECT || !bucket.equals(effect.path().container())) {
-        throw new Failure(Failure.Kind.DENIED);
+        throw new Failure(Failure.Plain.DENIED);
       }
     }
 

@@ -57,6 +57,7 @@ public record AdminErrors(AdminTable table) {
           case FULL -> ApiCode.INSUFFICIENT_STORAGE;
           default -> ApiCode.UNAVAILABLE;
         };
-    return new ApiException(code, Objects.requireNonNullElse(failure.text(), code.meaning()));
+    return new ApiException(code, Objects.requireNonNullElse(failure.text(), code.meaning()))
+        .because(failure);
   }
 }

@@ -23,7 +23,7 @@ public record Route<P extends Record, B, R>(
           try {
             return handler.handle(call);
           } catch (Failure failure) {
-            throw words.apply(failure);
+            throw words.apply(failure).because(failure);
           }
         });
   }

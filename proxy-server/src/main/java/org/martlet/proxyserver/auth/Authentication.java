@@ -60,7 +60,7 @@ public final class Authentication implements Filter {
     try {
       return needed.get();
     } catch (Failure failure) {
-      throw new ApiException(503, "Users cannot be looked up now: try again.");
+      throw new ApiException(503, "Users cannot be looked up now: try again.").because(failure);
     }
   }
 

@@ -191,10 +191,10 @@ final class TokenEndpoint {
       return places
           .getUnchecked(request.source().map(InetAddress::getHostAddress).orElse(""))
           .take(Payer.tenantOf(login), PATIENCE)
-          .orElseThrow(() -> new ApiException(503));
+          .orElseThrow(() -> new ApiException(503, "Too many log-ins are waiting: try again."));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new ApiException(503);
+      throw new ApiException(503, e);
     }
   }
 

@@ -64,7 +64,8 @@ public final class StorageCheck {
     } catch (Failure failure) {
       throw switch (failure.kind()) {
         case INVALID, DENIED, OLD_FORMAT -> new ApiException(409, String.valueOf(failure.text()));
-        default -> new ApiException(503, "The bucket cannot be read now: try again.");
+        default ->
+            new ApiException(503, "The bucket cannot be read now: try again.").because(failure);
       };
     }
   }

@@ -63,15 +63,16 @@ public final class AccessLog implements Filter {
     LoggedBody body =
         new LoggedBody(
             response.body(),
-            (outcome, sent) -> listener.ended(status(request, response, outcome), sent));
+            (outcome, sent, problem) -> listener.ended(status(request, response, outcome), sent));
     return new Response(response.status(), response.headers(), body);
   }
 
+  static boolean isCutOff(RequestContext request, Response response, Outcome outcome) {
+    return (outcome != Outcome.WHOLE || response.status() >= 400) && request.wasCutOff();
+  }
+
   private static int status(RequestContext request, Response response, Outcome outcome) {
-    if (outcome == Outcome.WHOLE && response.status() < 400) {
-      return response.status();
-    }
-    if (request.wasCutOff()) {
+    if (isCutOff(request, response, outcome)) {
       return 503;
     }
     return switch (outcome) {

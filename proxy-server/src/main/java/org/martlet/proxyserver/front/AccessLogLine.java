@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.LoggedTarget;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.common.http.Response;
 import org.martlet.common.runtime.LogFields;
 import org.martlet.common.runtime.SecondText;
 import org.martlet.storageservice.policy.Principal;
@@ -45,14 +44,6 @@ final class AccessLogLine {
     @Override
     public String toString() {
       return line.write(status, sent, end);
-    }
-
-    @Override
-    public @Nullable String failure() {
-      return !Response.isServerError(status)
-          ? null
-          : "answered %s %s with %d"
-              .formatted(line.request.method(), LoggedTarget.of(line.request.target()), status);
     }
   }
 

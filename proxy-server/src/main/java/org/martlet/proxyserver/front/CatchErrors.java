@@ -44,15 +44,20 @@ public final class CatchErrors implements Filter {
       return next.handle(request);
     } catch (ApiException problem) {
       request.audit().because(problem);
-      return responses.apply(request, problem);
+      return error(request, problem);
     } catch (ProviderUnavailable logged) {
-      return responses.apply(request, new ApiException(503, ProviderUnavailable.FOR_USERS));
+      return error(request, new ApiException(503, ProviderUnavailable.FOR_USERS).because(logged));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return responses.apply(request, new ApiException(503));
+      return error(request, new ApiException(503, e));
     } catch (IOException | RuntimeException e) {
-      return responses.apply(request, unexpected(request, e));
+      return error(request, unexpected(request, e));
     }
+  }
+
+  private Response error(RequestContext request, ApiException problem) {
+    request.failures().answered(problem.status(), problem);
+    return responses.apply(request, problem);
   }
 
   private static ApiException unexpected(RequestContext request, Exception problem) {
@@ -64,7 +69,7 @@ public final class CatchErrors implements Filter {
           LoggedTarget.of(request.target()),
           new LoggedTransaction(request.transactionId()),
           problem);
-      return new ApiException(500);
+      return new ApiException(500, problem);
     }
     return new ApiException(
         switch (fault.get()) {

@@ -22,7 +22,8 @@ final class LoggedBody extends ForwardingBody {
   @FunctionalInterface
   interface End {
     /// @param sent the number of bytes sent
-    void ended(Outcome outcome, long sent);
+    /// @param problem why it is broken
+    void ended(Outcome outcome, long sent, @Nullable Throwable problem);
   }
 
   private final End end;
@@ -41,24 +42,24 @@ final class LoggedBody extends ForwardingBody {
 
   private void count(@Nullable Chunk chunk, @Nullable Throwable problem) {
     if (chunk == null) {
-      end(Outcome.BROKEN);
+      end(Outcome.BROKEN, problem);
     } else if (chunk.size() == 0) {
-      end(Outcome.WHOLE);
+      end(Outcome.WHOLE, null);
     } else if (sent.addAndGet(chunk.size()) == length()) {
-      end(Outcome.WHOLE);
+      end(Outcome.WHOLE, null);
     }
   }
 
-  private void end(Outcome outcome) {
+  private void end(Outcome outcome, @Nullable Throwable problem) {
     if (ended.compareAndSet(false, true)) {
-      end.ended(outcome, sent.get());
+      end.ended(outcome, sent.get(), problem);
     }
   }
 
   @Override
   public void close() {
     // First, because closing can fail a read that is under way.
-    end(Outcome.ABANDONED);
+    end(Outcome.ABANDONED, null);
     source.close();
   }
 }

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.front;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Response;
@@ -17,6 +18,7 @@ public final class Pipeline implements BlockingHandlers.Blocking {
   private final InstantSource clock;
   private final TrustedProxies proxies;
   private final AuditLog audit;
+  private final DeviceAnswers answers;
   private final Filter.Next first;
 
   /// @param proxies the trusted proxies in front of this one
@@ -25,7 +27,9 @@ public final class Pipeline implements BlockingHandlers.Blocking {
       InstantSource clock,
       TrustedProxies proxies,
       AuditLog audit,
+      DeviceAnswers answers,
       Filter.Next first) {
+    this.answers = answers;
     this.audit = audit;
     this.transactionIds = transactionIds;
     this.clock = clock;
@@ -37,8 +41,43 @@ public final class Pipeline implements BlockingHandlers.Blocking {
   public Response handle(ServerRequest request) throws IOException, InterruptedException {
     Instant start = clock.instant();
     String id = transactionIds.next(start, request.request().headers().get("X-Trans-Id-Extra"));
-    RequestContext context =
-        new RequestContext(request.request(), request.remoteAddress(), id, start, audit);
+    DeviceAnswers.Trail trail = answers.follow(id);
+    try {
+      RequestContext context =
+          new RequestContext(
+              request.request(), request.remoteAddress(), id, start, audit, trail::inWords);
+      return followed(context, answer(request, context), trail);
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+      trail.close();
+      new FailureLog(request.request(), id, trail::inWords).answered(500, e);
+      throw e;
+    }
+  }
+
+  /// The same response, which closes the trail at its end. No server error passes without a line.
+  private static Response followed(
+      RequestContext context, Response response, DeviceAnswers.Trail trail) {
+    FailureLog failures = context.failures();
+    failures.write("answered", response.status(), "the handler gave no reason");
+    LoggedBody.End end =
+        (outcome, sent, problem) -> {
+          trail.close();
+          if (AccessLog.isCutOff(context, response, outcome)) {
+            failures.write("broke off", 503, "the server is stopping");
+          } else if (problem != null) {
+            failures.brokeOff(problem);
+          }
+        };
+    if (response.body().length() == 0) {
+      end.ended(LoggedBody.Outcome.WHOLE, 0, null);
+      return response;
+    }
+    return new Response(
+        response.status(), response.headers(), new LoggedBody(response.body(), end));
+  }
+
+  private Response answer(ServerRequest request, RequestContext context)
+      throws IOException, InterruptedException {
     if (request.isSecure()) {
       context.cameOverTls(request.tlsVersion());
     }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.audit.AuditLog;
@@ -84,12 +85,13 @@ public final class RequestContext {
 
   private @Nullable Integer policy;
   private RequestAudit audit;
+  private FailureLog failures;
 
   /// @param client the address that the connection came from
   /// @param start when the request was received
   public RequestContext(
       Request original, InetSocketAddress client, String transactionId, Instant start) {
-    this(original, client, transactionId, start, AuditLog.NONE);
+    this(original, client, transactionId, start, AuditLog.NONE, () -> "");
   }
 
   RequestContext(
@@ -97,7 +99,9 @@ public final class RequestContext {
       InetSocketAddress client,
       String transactionId,
       Instant start,
-      AuditLog log) {
+      AuditLog log,
+      Supplier<String> devices) {
+    this.failures = new FailureLog(original, transactionId, devices);
     this.original = original;
     this.clientPath = original.rawPath();
     this.client = client;
@@ -121,6 +125,7 @@ public final class RequestContext {
             new Request(method, target, given, content), client, transactionId, start);
     request.authenticated(principal, authorizer);
     request.audit = audit;
+    request.failures = failures;
     request.grant = grant;
     request.secure = secure;
     request.tlsVersion = tlsVersion;
@@ -129,6 +134,11 @@ public final class RequestContext {
     request.comparisons = comparisons;
     request.posted = posted || method().equals("POST");
     return request;
+  }
+
+  /// Where an error is reported when it becomes a response. [#inner] requests share it.
+  public FailureLog failures() {
+    return failures;
   }
 
   /// What the audit log will say. An [#inner] request adds to the entry of the client's own.
@@ -406,7 +416,8 @@ public final class RequestContext {
     try {
       return authorizer.attached(who).restricts() ? who.owningNothing() : who;
     } catch (Failure unknown) {
-      throw new ApiException(503, "Your policies cannot be looked up now: try again.");
+      throw new ApiException(503, "Your policies cannot be looked up now: try again.")
+          .because(unknown);
     }
   }
 

@@ -9,7 +9,7 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 
-/// What the audit log says about an error of the S3 API.
+/// What the logs say about an error of the S3 API.
 public final class AuditedErrors {
   private static final Pattern USUAL_ID = Pattern.compile("[A-Z0-9]{1,24}");
   private static final Pattern KEY_ID = Pattern.compile("^AWS (.+):|Credential=([^/,\\s]+)/");
@@ -17,6 +17,7 @@ public final class AuditedErrors {
   private AuditedErrors() {}
 
   public static void note(S3Exception problem, RequestContext request) {
+    request.failures().answered(problem.code().status(), problem);
     request.audit().because(reason(problem));
     request.audit().failsWith(problem.code().text());
     if (problem.code() == ErrorCode.INVALID_TOKEN || problem.code() == ErrorCode.EXPIRED_TOKEN) {

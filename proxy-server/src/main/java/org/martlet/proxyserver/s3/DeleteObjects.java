@@ -124,6 +124,8 @@ final class DeleteObjects {
       outcome.problem = Optional.of(ErrorAnswers.of(failure, Optional.of(path), true));
     } finally {
       outcome.problem.map(AuditedErrors::reason).ifPresent(audit::because);
+      outcome.problem.ifPresent(
+          problem -> request.context().failures().answeredInPart(problem.code().status(), problem));
       audit.ended(outcome.problem.map(problem -> problem.code().status()).orElse(status));
     }
   }

@@ -88,7 +88,8 @@ final class ErrorAnswers {
       Failure failure, Optional<ObjectPath> about, boolean bucketExists) {
     String text = failure.text();
     ErrorCode code = code(failure, about, bucketExists);
-    S3Exception problem = text == null ? new S3Exception(code) : new S3Exception(code, text);
+    S3Exception problem =
+        text == null ? new S3Exception(code, failure) : new S3Exception(code, text);
     about.ifPresent(
         path -> {
           String key = path.object();
@@ -124,12 +125,12 @@ final class ErrorAnswers {
 
   /// Translates the reason why the client's body broke off.
   static S3Exception of(HttpFault.Kind fault) {
-    return new S3Exception(
-        switch (fault) {
-          case TIMEOUT -> ErrorCode.REQUEST_TIMEOUT;
-          case TOO_LARGE -> ErrorCode.ENTITY_TOO_LARGE;
-          case PROTOCOL, CLOSED, CONNECT, ABORTED -> ErrorCode.INCOMPLETE_BODY;
-          case EXHAUSTED -> ErrorCode.SLOW_DOWN;
-        });
+    return switch (fault) {
+      case TIMEOUT -> new S3Exception(ErrorCode.REQUEST_TIMEOUT);
+      case TOO_LARGE -> new S3Exception(ErrorCode.ENTITY_TOO_LARGE);
+      case PROTOCOL, CLOSED, CONNECT, ABORTED -> new S3Exception(ErrorCode.INCOMPLETE_BODY);
+      case EXHAUSTED ->
+          new S3Exception(ErrorCode.SLOW_DOWN, "There is too little memory for the body now.");
+    };
   }
 }

@@ -238,7 +238,7 @@ final class OperationTable {
       throw failure;
     } catch (S3Exception problem) {
       if (problem.code() == ErrorCode.ACCESS_DENIED && missingKeys.isVisiblyMissing(request)) {
-        throw new Failure(Failure.Kind.MISSING);
+        throw new Failure(Failure.Plain.MISSING);
       }
       throw problem;
     }

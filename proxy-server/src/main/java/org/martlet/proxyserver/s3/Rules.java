@@ -15,7 +15,7 @@ record Rules(Rule rule) {
     } catch (ApiException refusal) {
       ErrorCode code = code(refusal.status());
       String text = refusal.text();
-      throw text == null ? new S3Exception(code) : new S3Exception(code, text);
+      throw text == null ? new S3Exception(code, refusal) : new S3Exception(code, text);
     }
   }
 

@@ -201,7 +201,7 @@ public final class S3Api implements Filter.Next {
           new S3Exception(ErrorCode.SERVICE_UNAVAILABLE, ProviderUnavailable.FOR_USERS), context);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return error(new S3Exception(ErrorCode.SERVICE_UNAVAILABLE), context);
+      return error(new S3Exception(ErrorCode.SERVICE_UNAVAILABLE, e), context);
     } catch (IOException | RuntimeException e) {
       return error(unexpected(context, e), context);
     }
@@ -244,7 +244,7 @@ public final class S3Api implements Filter.Next {
         LoggedTarget.of(context.target()),
         new LoggedTransaction(context.transactionId()),
         problem);
-    return new S3Exception(ErrorCode.INTERNAL_ERROR);
+    return new S3Exception(ErrorCode.INTERNAL_ERROR, problem);
   }
 
   /// Checks a request against the operator's rules. For DeleteObjects, each key is checked as a

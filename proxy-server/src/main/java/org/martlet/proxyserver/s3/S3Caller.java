@@ -35,6 +35,11 @@ final class S3Caller extends RequestCaller {
     return true;
   }
 
+  @Override
+  public void failedLate(int status, Throwable why) {
+    asking.context().failures().answeredInPart(status, why);
+  }
+
   /// Returns if the caller may have an effect on one of the request's buckets.
   void must(Effect effect) {
     must(effect, containerOf(effect.path()));

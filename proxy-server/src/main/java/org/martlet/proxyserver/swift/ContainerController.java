@@ -234,7 +234,7 @@ public final class ContainerController implements Controller {
     }
     // After a change in place, its servers still compare with the policy of the records.
     if (policy.index() != present.bodyPolicy()) {
-      throw new Failure(Failure.Kind.CONFLICT);
+      throw new Failure(Failure.Plain.CONFLICT);
     }
     return policies.find(present.policy());
   }

@@ -2,6 +2,7 @@ package org.martlet.proxyserver.swift;
 
 import org.martlet.common.http.Headers;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
@@ -37,8 +38,15 @@ public final class Failures {
     if (failure instanceof KeyFailure key && key.reason() == KeyFailure.Reason.UNAVAILABLE) {
       headers.set("Retry-After", KeyFailure.RETRY_AFTER_SECONDS);
     }
-    ApiException answer = new ApiException(status, text, headers);
+    ApiException answer = new ApiException(status, text, headers, failure);
     return failure.where().map(target -> SymlinkHeaders.locate(answer, target)).orElse(answer);
+  }
+
+  /// The answer for a failure that only the body of a response shows. This reports it to the log.
+  public static ApiException inBody(RequestContext request, Failure failure) {
+    ApiException answer = answer(failure);
+    request.failures().answeredInPart(answer.status(), failure);
+    return answer;
   }
 
   /// Says in a header which key is missing, since a response to HEAD has no text.

@@ -90,6 +90,7 @@ public final class Router implements Filter.Next {
 
   private static Response error(RequestContext request, ApiException problem) {
     request.audit().because(problem);
+    request.failures().answered(problem.status(), problem);
     return ErrorResponses.of(problem);
   }
 

@@ -145,7 +145,7 @@ final class SymlinkHeaders {
   /// Adds the name of a link's target to an error about that target.
   static ApiException locate(ApiException problem, ObjectPath target) {
     Headers headers = problem.headers().copy().set("Content-Location", location(target));
-    return new ApiException(problem.status(), problem.text(), headers);
+    return problem.withHeaders(headers);
   }
 
   static String location(ObjectPath path) {

@@ -154,7 +154,7 @@ public final class VersionController implements Controller {
       return answer;
     }
     Headers headers = answer.headers().copy().set("Content-Type", Archive.DELETED);
-    return new ApiException(answer.status(), answer.text(), headers);
+    return answer.withHeaders(headers);
   }
 
   /// The answer to a failure, which names the delete marker that was read or written.
@@ -168,7 +168,7 @@ public final class VersionController implements Controller {
   private static ApiException naming(String version, Failure failure) {
     ApiException answer = Failures.answer(failure);
     Headers headers = answer.headers().copy().set(VERSION, version);
-    return new ApiException(answer.status(), answer.text(), headers);
+    return answer.withHeaders(headers);
   }
 
   private Response makeCurrent(RequestContext request, String version) throws InterruptedException {
@@ -214,7 +214,7 @@ public final class VersionController implements Controller {
     }
     headers.set(CURRENT, versions.current(caller, request.path()));
     if (missing != null) {
-      throw new ApiException(missing.status(), missing.text(), headers);
+      throw missing.withHeaders(headers);
     }
     Response answer = ErrorResponses.of(204);
     headers.forEach(answer.headers()::set);

@@ -35,7 +35,7 @@ public final class MemoryUsers implements ClusterUsers {
   @Override
   public Optional<Found> find(String login) {
     if (isDown) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     return Optional.ofNullable(users.get(login));
   }

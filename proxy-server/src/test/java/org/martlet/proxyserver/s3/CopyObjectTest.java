@@ -120,7 +120,7 @@ class CopyObjectTest {
         throw new AssertionError(e);
       }
       if (isDamaged) {
-        throw new Failure(Failure.Kind.WRONG_DIGEST);
+        throw new Failure(Failure.Plain.WRONG_DIGEST);
       }
       return new Stored(MD5, Timestamp.ZERO);
     }

@@ -201,7 +201,7 @@ class RouterTest {
       request.authenticated(
           null,
           (who, effect, container, facts) -> {
-            throw new Failure(Failure.Kind.UNAVAILABLE);
+            throw Failure.unavailable("a fault of the test");
           });
     }
     assertThat(router.handle(reading).status()).isEqualTo(200);

@@ -86,7 +86,7 @@ record SourceRead(
   private Found missing() {
     admission.accept(new Headers());
     if (!how.conditions().ifMatch().orElse("").strip().equals("*")) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     return new Found(Found.Result.CONDITION_FAILED, new Headers(), Body.empty(), path, false);
   }

@@ -33,7 +33,7 @@ public final class BucketStorage {
   /// The policy of this name, if the bucket can change to it.
   public StoragePolicy possible(ObjectPath bucket, String name) {
     if (!containers.known(bucket).exists()) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     StoragePolicy policy = policies.find(name).orElseThrow(() -> unknown(name));
     classes.mustBeFinalized();

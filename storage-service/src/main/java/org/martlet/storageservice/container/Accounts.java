@@ -60,13 +60,13 @@ public final class Accounts {
     }
     answer.body().close();
     if (answer.status() != 404 && answer.status() != 410) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "reading the account");
     }
     if (isDeleted(answer)) {
-      throw new Failure(Failure.Kind.GONE);
+      throw new Failure(Failure.Plain.GONE);
     }
     if (!autocreate) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     return empty(Timestamp.of(caller.at()));
   }
@@ -140,10 +140,10 @@ public final class Accounts {
                 method, ObjectPath.account(account), "", headers, caller.transactionId()));
     cache.forgetAccount(account);
     if (answer.status() == 403) {
-      throw new Failure(Failure.Kind.GONE);
+      throw new Failure(Failure.Plain.GONE);
     }
     if (!answer.isSuccess()) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "changing the account");
     }
     return answer;
   }
@@ -158,14 +158,14 @@ public final class Accounts {
       return;
     }
     if (!createIfMissing || info.state() == AccountInfo.State.DELETED || !create(caller, account)) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
   }
 
   /// Makes sure that one of the cluster's own accounts exists.
   void requireOwn(Caller caller, String account) throws InterruptedException {
     if (!cache.accountInfo(account).exists() && !makeNow(caller, account)) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the cluster's own account was not created");
     }
   }
 
@@ -184,7 +184,9 @@ public final class Accounts {
                 "PUT", ObjectPath.account(account), "", headers, caller.transactionId()));
     cache.forgetAccount(account);
     if (answer.status() >= 500) {
-      throw answer.status() == 507 ? Failure.full() : new Failure(Failure.Kind.UNAVAILABLE);
+      throw answer.status() == 507
+          ? Failure.full()
+          : Failure.unavailable("creating the account ended with " + answer.status());
     }
     return answer.isSuccess();
   }

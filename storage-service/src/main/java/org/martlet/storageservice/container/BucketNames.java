@@ -305,7 +305,7 @@ public final class BucketNames implements ContainerListener {
       return result;
     }
     if (own(after, container).isEmpty()) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the claim of the bucket's name was gone after it was stored");
     }
     // Outdated claims are older than this one: with a container of Swift's API they would win.
     for (NameClaim outdated : after) {

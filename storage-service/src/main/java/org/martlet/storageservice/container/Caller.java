@@ -84,6 +84,9 @@ public interface Caller {
     return Origin.CLUSTER;
   }
 
+  /// Reports an error that the body of a response shows, after its status has been sent.
+  default void failedLate(int status, Throwable why) {}
+
   /// Reports the storage policy that the operation used.
   void concerns(int policyIndex);
 

@@ -8,7 +8,7 @@ public final class ConditionFailure extends Failure {
 
   /// @param header that sets the condition, such as `If-None-Match`
   public ConditionFailure(String header) {
-    super(Kind.CONDITION);
+    super(Plain.CONDITION);
     this.header = header;
   }
 

@@ -122,7 +122,7 @@ public final class Containers {
   ContainerInfo confirmed(ObjectPath container) throws InterruptedException {
     Settings found = servers.settings(container, false);
     if (!found.isConfirmed()) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("no majority confirms the container's settings");
     }
     return found.exists() ? ContainerInfo.of(found.headers()) : ContainerInfo.missing();
   }
@@ -221,7 +221,7 @@ public final class Containers {
     ObjectPath path = effect.path();
     if (!cache.accountInfo(path.account()).exists()) {
       caller.must(effect, ContainerInfo.missing());
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     Response answer =
         servers.read(
@@ -236,7 +236,7 @@ public final class Containers {
     }
     if (!answer.isSuccess()) {
       answer.body().close();
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "reading the container");
     }
     caller.concerns(info.policy());
     Optional<BucketImport> attached =
@@ -432,7 +432,7 @@ public final class Containers {
             new ListingServers.Deleter(forget, this::nextClock));
     forget.run();
     if (!answer.isSuccess()) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "deleting the container");
     }
     for (ContainerListener listener : listeners) {
       listener.deleted(caller, path);
@@ -468,7 +468,7 @@ public final class Containers {
     }
     cache.forgetContainer(path.account(), String.valueOf(path.container()));
     if (!answer.isSuccess()) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "changing the container");
     }
     return answer;
   }

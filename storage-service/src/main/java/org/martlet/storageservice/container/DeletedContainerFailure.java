@@ -5,6 +5,6 @@ public final class DeletedContainerFailure extends Failure {
   private static final long serialVersionUID = 1;
 
   public DeletedContainerFailure() {
-    super(Kind.MISSING);
+    super(Plain.MISSING);
   }
 }

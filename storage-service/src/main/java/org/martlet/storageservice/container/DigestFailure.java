@@ -8,7 +8,7 @@ public final class DigestFailure extends Failure {
   private final String computed;
 
   public DigestFailure(String announced, String computed) {
-    super(Kind.WRONG_DIGEST);
+    super(Plain.WRONG_DIGEST);
     this.announced = announced;
     this.computed = computed;
   }

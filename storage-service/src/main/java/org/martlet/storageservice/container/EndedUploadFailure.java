@@ -6,6 +6,6 @@ public final class EndedUploadFailure extends Failure {
   private static final long serialVersionUID = 1;
 
   public EndedUploadFailure() {
-    super(Kind.UNAVAILABLE);
+    super(Kind.UNAVAILABLE, "The upload of these parts has ended.");
   }
 }

@@ -27,6 +27,7 @@ public sealed class Failure extends RuntimeException
 
   private final Kind kind;
   private final @Nullable String text;
+  private final @Nullable String reason;
   private final transient @Nullable ObjectPath where;
   private final @Nullable String marker;
 
@@ -66,33 +67,80 @@ public sealed class Failure extends RuntimeException
     OLD_FORMAT
   }
 
-  public Failure(Kind kind) {
-    this(kind, null);
+  /// The kinds that need no reason. None of them is a server error.
+  public enum Plain {
+    INVALID(Kind.INVALID),
+    MISSING(Kind.MISSING),
+    GONE(Kind.GONE),
+    DENIED(Kind.DENIED),
+    CONFLICT(Kind.CONFLICT),
+    CONDITION(Kind.CONDITION),
+    RIVAL(Kind.RIVAL),
+    TOO_LARGE(Kind.TOO_LARGE),
+    WRONG_DIGEST(Kind.WRONG_DIGEST),
+    CLIENT_TOO_SLOW(Kind.CLIENT_TOO_SLOW),
+    CLIENT_GONE(Kind.CLIENT_GONE);
+
+    private final Kind kind;
+
+    Plain(Kind kind) {
+      this.kind = kind;
+    }
   }
 
-  /// @param text for the client: what, where, what to do; null if the kind says everything
-  public Failure(Kind kind, @Nullable String text) {
-    this(kind, text, null);
+  public Failure(Plain plain) {
+    this(plain.kind, null, null, null, null, null);
   }
 
-  Failure(Kind kind, @Nullable String text, @Nullable ObjectPath where) {
-    this(kind, text, where, null);
+  /// @param text for the client and the log: what, where, what to do
+  public Failure(Kind kind, String text) {
+    this(kind, text, null, null, text, null);
+  }
+
+  Failure(Kind kind, String text, @Nullable Throwable cause) {
+    this(kind, text, null, null, text, cause);
+  }
+
+  Failure(Kind kind, String text, @Nullable ObjectPath where) {
+    this(kind, text, where, null, text, null);
   }
 
   private Failure(
-      Kind kind, @Nullable String text, @Nullable ObjectPath where, @Nullable String marker) {
-    super(text == null ? kind.name() : kind + ": " + text, null, false, false);
+      Kind kind,
+      @Nullable String text,
+      @Nullable ObjectPath where,
+      @Nullable String marker,
+      @Nullable String reason,
+      @Nullable Throwable cause) {
+    super(reason == null ? kind.name() : kind + ": " + reason, cause, false, false);
     this.kind = kind;
     this.text = text;
     this.where = where;
     this.marker = marker;
+    this.reason = reason;
+  }
+
+  /// `UNAVAILABLE`, with the API's usual text for the client.
+  ///
+  /// @param step what has failed. It names no device, because a job may show it to its owner.
+  public static Failure unavailable(String step) {
+    return unavailable(step, null);
+  }
+
+  /// @param cause only for the log, so it may name devices
+  public static Failure unavailable(String step, @Nullable Throwable cause) {
+    return new Failure(Kind.UNAVAILABLE, null, null, null, step, cause);
+  }
+
+  public static Failure interrupted() {
+    return unavailable("the work was interrupted");
   }
 
   /// `MISSING`, because the current version is a delete marker.
   ///
   /// @param marker the marker's version
   public static Failure deleted(String marker) {
-    return new Failure(Kind.MISSING, null, null, marker);
+    return new Failure(Kind.MISSING, null, null, marker, null, null);
   }
 
   /// `FULL`, with what the client can do.
@@ -103,30 +151,32 @@ public sealed class Failure extends RuntimeException
             + " Delete objects, or ask its operator to add disks.");
   }
 
-  /// The failure for a status on which storage servers agreed.
-  public static Failure ofStatus(int status) {
-    if (status == 507) {
-      return full();
-    }
-    if (status == 501) {
-      return new Failure(
-          Kind.OLD_FORMAT,
-          "The cluster's devices have an older disk format, which cannot store this."
-              + " The cluster's operator can change that with 'martlet finalize'.");
-    }
+  /// `OLD_FORMAT`, with what the operator can do.
+  public static Failure oldFormat() {
     return new Failure(
-        switch (status) {
-          case 400 -> Kind.INVALID;
-          case 404 -> Kind.MISSING;
-          case 410 -> Kind.GONE;
-          case 408 -> Kind.CLIENT_TOO_SLOW;
-          case 409 -> Kind.CONFLICT;
-          case 412 -> Kind.CONDITION;
-          case 413 -> Kind.TOO_LARGE;
-          case 422 -> Kind.WRONG_DIGEST;
-          case 499 -> Kind.CLIENT_GONE;
-          default -> Kind.UNAVAILABLE;
-        });
+        Kind.OLD_FORMAT,
+        "The cluster's devices have an older disk format, which cannot store this."
+            + " The cluster's operator can change that with 'martlet finalize'.");
+  }
+
+  /// The failure for a status on which storage servers agreed.
+  ///
+  /// @param step what they were asked for, such as "reading the object"
+  public static Failure ofStatus(int status, String step) {
+    return switch (status) {
+      case 400 -> new Failure(Plain.INVALID);
+      case 404 -> new Failure(Plain.MISSING);
+      case 410 -> new Failure(Plain.GONE);
+      case 408 -> new Failure(Plain.CLIENT_TOO_SLOW);
+      case 409 -> new Failure(Plain.CONFLICT);
+      case 412 -> new Failure(Plain.CONDITION);
+      case 413 -> new Failure(Plain.TOO_LARGE);
+      case 422 -> new Failure(Plain.WRONG_DIGEST);
+      case 499 -> new Failure(Plain.CLIENT_GONE);
+      case 501 -> oldFormat();
+      case 507 -> full();
+      default -> unavailable(step + " ended with " + status);
+    };
   }
 
   /// The failure for a change that the primaries have not confirmed.
@@ -134,11 +184,11 @@ public sealed class Failure extends RuntimeException
     return switch (refusal.reason()) {
       case LOCKED ->
           new Failure(Kind.DENIED, "Access Denied because object protected by object lock.");
-      case MISSING -> new Failure(Kind.MISSING);
-      case RIVAL -> new Failure(Kind.RIVAL);
-      case UNAVAILABLE -> new Failure(Kind.UNAVAILABLE);
+      case MISSING -> new Failure(Plain.MISSING);
+      case RIVAL -> new Failure(Plain.RIVAL);
+      case UNAVAILABLE -> unavailable("the primaries have not agreed", refusal);
       case FULL -> full();
-      case OLD_FORMAT -> ofStatus(501);
+      case OLD_FORMAT -> oldFormat();
       case OLD_SERVERS ->
           new Failure(
               Kind.UNAVAILABLE, "Object Lock needs storage servers that are all of this release.");
@@ -158,7 +208,7 @@ public sealed class Failure extends RuntimeException
       return work.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure(Kind.UNAVAILABLE);
+      throw interrupted();
     }
   }
 
@@ -172,7 +222,7 @@ public sealed class Failure extends RuntimeException
 
   /// The same failure, for a name to which a link led.
   public Failure at(ObjectPath path) {
-    return new Failure(kind, text, path);
+    return new Failure(kind, text, path, null, reason, getCause());
   }
 
   /// The name that the failure is about, if a link led there.

@@ -40,7 +40,7 @@ public final class FewAtOnce {
           } catch (RuntimeException e) {
             problem.compareAndSet(null, e);
           } catch (InterruptedException e) {
-            problem.compareAndSet(null, new Failure(Failure.Kind.UNAVAILABLE));
+            problem.compareAndSet(null, Failure.interrupted());
           }
         };
     List<Thread> workers = new ArrayList<>();

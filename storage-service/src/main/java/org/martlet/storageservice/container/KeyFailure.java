@@ -1,5 +1,6 @@
 package org.martlet.storageservice.container;
 
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 
 /// The scope key that an operation needs cannot be used. Clients learn only the reason: the log
@@ -41,7 +42,12 @@ public final class KeyFailure extends Failure {
   private final Reason reason;
 
   public KeyFailure(Reason reason) {
-    super(reason.kind, reason.text);
+    this(reason, null);
+  }
+
+  /// @param cause only for the log
+  public KeyFailure(Reason reason, @Nullable Throwable cause) {
+    super(reason.kind, reason.text, cause);
     this.reason = reason;
   }
 

@@ -173,7 +173,8 @@ final class LeaseCache<T> {
     } finally {
       loads.remove(path, load);
       if (!load.result.isDone()) {
-        load.result.completeExceptionally(new Failure(Failure.Kind.UNAVAILABLE));
+        load.result.completeExceptionally(
+            Failure.unavailable("the lookup of settings ended without a result"));
       }
     }
   }
@@ -200,7 +201,7 @@ final class LeaseCache<T> {
       return new Lease<>(found, parser.apply(found), sent, sent, true);
     }
     if (found.basis() == Settings.Basis.REFUSED) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("no majority confirms the settings of the account or container");
     }
     long now = timing.ticker().read();
     if (last != null
@@ -209,7 +210,7 @@ final class LeaseCache<T> {
       return new Lease<>(last.settings, last.parsed, now, last.read, false);
     }
     if (!isTold) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("no device tells the settings of the account or container");
     }
     return new Lease<>(found, parser.apply(found), now, now, false);
   }
@@ -219,7 +220,7 @@ final class LeaseCache<T> {
       return load.result.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.interrupted();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException failure) {
         throw failure;

@@ -38,7 +38,7 @@ public record Listing(Headers facts, Body rows) {
     try {
       return ListedRows.page(rows, maxBytes);
     } catch (HttpFault | JacksonException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a listing broke off, or cannot be understood", e);
     }
   }
 

@@ -5,6 +5,6 @@ public final class SegmentFailure extends Failure {
   private static final long serialVersionUID = 1;
 
   public SegmentFailure() {
-    super(Kind.CONFLICT);
+    super(Plain.CONFLICT);
   }
 }

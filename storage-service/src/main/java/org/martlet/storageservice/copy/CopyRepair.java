@@ -73,7 +73,7 @@ record CopyRepair(ClusterName local, Placed placed) {
     Found whole =
         local
             .served(local.path(), Optional.of(placed.id()))
-            .orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
+            .orElseThrow(() -> new Failure(Failure.Plain.RIVAL));
     if (!whole.attributes().getOr(Attributes.SLO_ETAG, "").equals(version.etag())) {
       throw new Failure(Failure.Kind.INVALID, CHANGED_SINCE);
     }

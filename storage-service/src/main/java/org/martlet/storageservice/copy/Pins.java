@@ -51,7 +51,7 @@ public record Pins(SmallObjects objects) {
     return objects.replace(
             name, Optional.empty(), clock.internal().getBytes(UTF_8), Optional.empty())
         ? clock
-        : read(name).orElseThrow(() -> new Failure(Failure.Kind.RIVAL));
+        : read(name).orElseThrow(() -> new Failure(Failure.Plain.RIVAL));
   }
 
   static String name(ObjectPath path, BucketImport of, String id) {

@@ -97,10 +97,10 @@ public final class HashOpener {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof KeyFailure failure ? failure : new IllegalStateException(e);
     } catch (TimeoutException e) {
-      throw new KeyFailure(Reason.UNAVAILABLE);
+      throw new KeyFailure(Reason.UNAVAILABLE, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new KeyFailure(Reason.UNAVAILABLE);
+      throw new KeyFailure(Reason.UNAVAILABLE, e);
     } finally {
       nanosLeft -= System.nanoTime() - began;
     }

@@ -39,7 +39,10 @@ public record Holds(Containers containers, SmallObjects objects, DeviceFormats s
                     + " does not answer. A cluster's first import or replication needs all storage servers.");
           }
         });
-    if (servers.oldest().orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE))
+    if (servers
+            .oldest()
+            .orElseThrow(
+                () -> Failure.unavailable("the storage servers do not tell their releases"))
         < DeviceIdentity.SCALE_FORMAT) {
       throw notUpgraded("Disks have the format of");
     }

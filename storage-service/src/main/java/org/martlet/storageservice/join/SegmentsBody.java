@@ -104,7 +104,7 @@ public final class SegmentsBody implements Body {
     }
     boolean later =
         fault.getCause() instanceof Failure failure && failure.kind() == Failure.Kind.UNAVAILABLE;
-    return later ? new Failure(Failure.Kind.UNAVAILABLE) : new SegmentFailure();
+    return later ? Failure.unavailable("a segment cannot be read", fault) : new SegmentFailure();
   }
 
   @Override

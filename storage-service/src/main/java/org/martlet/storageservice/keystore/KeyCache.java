@@ -88,7 +88,7 @@ final class KeyCache<K, V> {
   }
 
   private V load(K name, CachedLookup<V> entry) {
-    KeyFailure failure = unavailable();
+    KeyFailure failure = new KeyFailure(Reason.UNAVAILABLE);
     try {
       return source.load(name);
     } catch (KeyProblem problem) {
@@ -96,6 +96,7 @@ final class KeyCache<K, V> {
       failure = problem.forClients();
     } catch (Failure e) {
       LOG.warn("no scope key for {}: its storage servers fail: {}", name, e.getMessage());
+      failure = new KeyFailure(Reason.UNAVAILABLE, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -121,14 +122,10 @@ final class KeyCache<K, V> {
       return usable != null ? usable : known.orThrow();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unavailable();
+      throw new KeyFailure(Reason.UNAVAILABLE, e);
     } catch (ExecutionException | TimeoutException e) {
-      throw unavailable();
+      throw new KeyFailure(Reason.UNAVAILABLE, e);
     }
-  }
-
-  private static KeyFailure unavailable() {
-    return new KeyFailure(Reason.UNAVAILABLE);
   }
 
   /// Frees a tenth, so that this runs seldom.

@@ -32,6 +32,6 @@ public final class KeyProblem extends RuntimeException {
   }
 
   KeyFailure forClients() {
-    return new KeyFailure(isLost ? KeyFailure.Reason.LOST : KeyFailure.Reason.UNAVAILABLE);
+    return new KeyFailure(isLost ? KeyFailure.Reason.LOST : KeyFailure.Reason.UNAVAILABLE, this);
   }
 }

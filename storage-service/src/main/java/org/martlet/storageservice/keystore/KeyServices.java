@@ -116,7 +116,7 @@ public final class KeyServices implements AutoCloseable {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof Failure failure ? failure : new IllegalStateException(e);
     } catch (TimeoutException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the check of the keys did not end in time");
     } finally {
       round.cancel(false);
     }

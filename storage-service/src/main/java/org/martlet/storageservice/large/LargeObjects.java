@@ -274,7 +274,7 @@ public final class LargeObjects {
   public static Stored write(Manifest manifest, NewObject object, Writer writer)
       throws InterruptedException {
     if (!object.etag().orElse(manifest.etag()).equals(manifest.etag())) {
-      throw new Failure(Failure.Kind.WRONG_DIGEST);
+      throw new Failure(Failure.Plain.WRONG_DIGEST);
     }
     Headers attributes = object.attributes().copy();
     Text text = asStored(manifest, attributes);
@@ -345,7 +345,7 @@ public final class LargeObjects {
         entries.add(entry.get());
       }
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the manifest cannot be read", e);
     }
     return entries;
   }

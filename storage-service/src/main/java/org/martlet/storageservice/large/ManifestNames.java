@@ -36,7 +36,7 @@ final class ManifestNames {
       // Reads the end, so that the connection can be reused.
       text.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the names in the manifest cannot be read", e);
     }
   }
 }

@@ -65,7 +65,7 @@ final class SegmentCaller implements Caller {
     } catch (Failure unknown) {
       throw unknown;
     } catch (RuntimeException denial) {
-      throw new Failure(Failure.Kind.DENIED);
+      throw new Failure(Failure.Plain.DENIED);
     } finally {
       lock.unlock();
     }

@@ -104,7 +104,7 @@ final class SegmentListing {
     }
     if (!answer.isSuccess()) {
       answer.discard();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("listing the segments ended with " + answer.status());
     }
     String tenant = Payer.of(caller, container.account()).tenant();
     Optional<SharedPlaces.Place> place = parsing.take(tenant, PATIENCE);

@@ -168,7 +168,7 @@ public final class StaticLargeObjects extends ObjectLayer {
     }
     if (depth > MAX_DEPTH) {
       found.discard();
-      throw new Failure(Failure.Kind.CONFLICT);
+      throw new Failure(Failure.Plain.CONFLICT);
     }
     Caller onward = SegmentCaller.reading(caller, isOfParts(found) ? new FollowUp(caller) : caller);
     Payer payer = Payer.of(caller, path.account());
@@ -231,7 +231,7 @@ public final class StaticLargeObjects extends ObjectLayer {
         }
       }
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the manifest broke off", e);
     }
     return List.copyOf(parts);
   }
@@ -388,7 +388,7 @@ public final class StaticLargeObjects extends ObjectLayer {
           position = end;
         }
       } catch (HttpFault e) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("the manifest broke off", e);
       }
       attributes.set("X-Parts-Count", count);
       return part.isEmpty() || part.get().length() == 0

@@ -60,7 +60,7 @@ final class StoredManifest {
       byte[] first = read(found.body(), (int) Math.min(pieceSize, length));
       return new StoredManifest(below, caller, found, length, pieceSize, first);
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the manifest broke off", e);
     }
   }
 

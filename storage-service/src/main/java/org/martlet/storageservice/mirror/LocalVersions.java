@@ -91,7 +91,7 @@ public record LocalVersions(
           .map(ManifestEntry.Segment.class::cast)
           .toList();
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("the manifest broke off", e);
     }
   }
 

@@ -77,7 +77,7 @@ public record MirrorRefusals(SmallObjects objects) {
     document(mirror)
         .update(
             ATTEMPTS,
-            () -> new Failure(Failure.Kind.UNAVAILABLE),
+            () -> Failure.unavailable("others keep changing the mirror's refusals"),
             stored -> {
               Refusals old = stored.orElse(Refusals.NONE);
               return Optional.of(change.apply(old)).filter(next -> !next.equals(old));

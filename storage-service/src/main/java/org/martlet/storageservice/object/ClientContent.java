@@ -106,11 +106,11 @@ final class ClientContent implements Content, AutoCloseable {
       throw new InterruptedException();
     }
     return switch (fault.kind()) {
-      case TIMEOUT -> new Failure(Failure.Kind.CLIENT_TOO_SLOW);
-      case TOO_LARGE -> new Failure(Failure.Kind.TOO_LARGE);
-      case PROTOCOL -> new Failure(Failure.Kind.INVALID);
-      case EXHAUSTED -> new Failure(Failure.Kind.UNAVAILABLE);
-      case CONNECT, CLOSED, ABORTED -> new Failure(Failure.Kind.CLIENT_GONE);
+      case TIMEOUT -> new Failure(Failure.Plain.CLIENT_TOO_SLOW);
+      case TOO_LARGE -> new Failure(Failure.Plain.TOO_LARGE);
+      case PROTOCOL -> new Failure(Failure.Plain.INVALID);
+      case EXHAUSTED -> Failure.unavailable("there is no room for the client's body", fault);
+      case CONNECT, CLOSED, ABORTED -> new Failure(Failure.Plain.CLIENT_GONE);
     };
   }
 }

@@ -73,6 +73,6 @@ record CodedRead(
 
   private Failure unreadable(HttpFault why) {
     LOG.warn("{} cannot be read: {}", target.path(), why.getMessage());
-    return new Failure(Failure.Kind.UNAVAILABLE);
+    return Failure.unavailable("the fragments cannot be read", why);
   }
 }

@@ -145,7 +145,9 @@ final class CodedWrites {
   }
 
   private static Failure failure(FragmentUpload upload) {
-    return upload.lacksSpace() ? Failure.full() : new Failure(Failure.Kind.UNAVAILABLE);
+    return upload.lacksSpace()
+        ? Failure.full()
+        : Failure.unavailable("too few devices took their fragments");
   }
 
   /// Only a guess: such a write is left to the record's devices, which refuse it before its body.

@@ -120,7 +120,7 @@ public final class CodingStore implements BodyStore {
         return found.get();
       }
     }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    throw Failure.unavailable("the coded object changed during each attempt to read it");
   }
 
   @Override

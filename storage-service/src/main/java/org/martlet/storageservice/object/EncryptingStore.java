@@ -67,7 +67,7 @@ public final class EncryptingStore implements BodyStore {
       }
       asked = EncryptedRead.forAllFrames(how);
     }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    throw Failure.unavailable("the encrypted object changed during each attempt to read it");
   }
 
   @Override
@@ -121,7 +121,7 @@ public final class EncryptingStore implements BodyStore {
         }
       }
     }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    throw Failure.unavailable("the encrypted object changed during each attempt to update it");
   }
 
   private Headers postOnto(ObjectTarget target, Headers metadata, Optional<Found> stored)

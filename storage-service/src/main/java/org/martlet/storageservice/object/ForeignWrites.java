@@ -83,7 +83,7 @@ public final class ForeignWrites {
 
   private static ObjectHead head(BackendAnswer answer) {
     if (!answer.isSuccess() && answer.status() != 404) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "writing a copied version");
     }
     return answer.head();
   }

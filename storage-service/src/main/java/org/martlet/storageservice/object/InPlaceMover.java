@@ -48,7 +48,7 @@ public record InPlaceMover(
       Predicate<Timestamp> isMeant, UnaryOperator<Headers> attributes, Budget budget) {
     Headers wanted(ObjectHead stored) {
       if (!isMeant.test(stored.data())) {
-        throw new Failure(Failure.Kind.MISSING);
+        throw new Failure(Failure.Plain.MISSING);
       }
       return attributes.apply(StoredVersion.attributes(stored));
     }

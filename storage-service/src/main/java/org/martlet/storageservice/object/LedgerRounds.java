@@ -129,11 +129,13 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
       try {
         if (!write.announce(at)) {
           throw write.mayBeStored()
-              ? new Failure(Failure.Kind.UNAVAILABLE)
+              ? Failure.unavailable("the upload has ended, and its manifest may be stored")
               : new EndedUploadFailure();
         }
       } catch (Refusal refusal) {
-        throw write.mayBeStored() ? new Failure(Failure.Kind.UNAVAILABLE) : Failure.of(refusal);
+        throw write.mayBeStored()
+            ? Failure.unavailable("the upload's ledger did not take the manifest", refusal)
+            : Failure.of(refusal);
       }
     }
 

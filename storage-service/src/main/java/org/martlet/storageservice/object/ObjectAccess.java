@@ -146,7 +146,7 @@ public final class ObjectAccess {
 
   private static ContainerInfo existing(ContainerInfo container) {
     if (!container.exists()) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     return container;
   }

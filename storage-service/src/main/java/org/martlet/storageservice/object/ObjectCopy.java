@@ -188,7 +188,8 @@ public final class ObjectCopy implements AutoCloseable {
       return transfer.run();
     } catch (Failure failure) {
       throw switch (failure.kind()) {
-        case CLIENT_GONE, CLIENT_TOO_SLOW, WRONG_DIGEST -> new Failure(Failure.Kind.UNAVAILABLE);
+        case CLIENT_GONE, CLIENT_TOO_SLOW, WRONG_DIGEST ->
+            Failure.unavailable("the source of the copy broke off, or is damaged", failure);
         default -> failure;
       };
     }

@@ -74,7 +74,7 @@ public final class ObjectVersions {
     try {
       return VersionId.parse(name);
     } catch (IllegalArgumentException e) {
-      throw new Failure(Failure.Kind.INVALID);
+      throw new Failure(Failure.Plain.INVALID);
     }
   }
 
@@ -85,10 +85,10 @@ public final class ObjectVersions {
   }
 
   /// Translates a refusal by storage servers. The failure names the delete marker, if there is one.
-  static Failure failure(BackendAnswer answer) {
+  static Failure failure(BackendAnswer answer, String step) {
     return answer.status() == 404 && answer.head().isMarker()
         ? Failure.deleted(answer.head().versionName())
-        : Failure.ofStatus(answer.status());
+        : Failure.ofStatus(answer.status(), step);
   }
 
   /// The name of the current version; [#UNVERSIONED] also if there is none.

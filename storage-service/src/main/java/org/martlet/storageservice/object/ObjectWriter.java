@@ -147,7 +147,7 @@ public final class ObjectWriter {
       return;
     }
     // Servers without versioning would have changed the object itself.
-    throw Failure.ofStatus(501);
+    throw Failure.oldFormat();
   }
 
   /// Replaces an object's metadata.
@@ -172,7 +172,7 @@ public final class ObjectWriter {
       throws InterruptedException {
     BackendAnswer found = read(target, version);
     if (!found.isSuccess()) {
-      throw ObjectVersions.failure(found);
+      throw ObjectVersions.failure(found, "reading the object before its change");
     }
     return found.head();
   }
@@ -345,7 +345,7 @@ public final class ObjectWriter {
   @CanIgnoreReturnValue
   private static Headers succeeded(Write write, BackendAnswer answer) {
     if (answer.status() != write.done()) {
-      throw ObjectVersions.failure(answer);
+      throw ObjectVersions.failure(answer, "changing the object");
     }
     return answer.headers();
   }

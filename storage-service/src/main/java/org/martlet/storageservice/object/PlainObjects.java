@@ -51,7 +51,7 @@ public final class PlainObjects implements Objects {
     Optional<RuntimeException> denial =
         needsTags ? Optional.empty() : denial(caller, effect, container);
     if (!container.exists()) {
-      throw denial.orElseGet(() -> new Failure(Failure.Kind.MISSING));
+      throw denial.orElseGet(() -> new Failure(Failure.Plain.MISSING));
     }
     ObjectTarget target = target(caller, path, container);
     Consumer<Headers> admission =

@@ -19,7 +19,7 @@ public record Preconditions(Headers fields, OptionalLong deleteAt, boolean there
   public void mustHold(Optional<CurrentObject> found) {
     if (found.isEmpty()) {
       if (there || fields.contains("If-Match")) {
-        throw new Failure(there ? Failure.Kind.MISSING : Failure.Kind.CONDITION);
+        throw new Failure(there ? Failure.Plain.MISSING : Failure.Plain.CONDITION);
       }
       return;
     }
@@ -28,7 +28,7 @@ public record Preconditions(Headers fields, OptionalLong deleteAt, boolean there
       throw new Failure(Failure.Kind.CONDITION, "X-If-Delete-At and X-Delete-At do not match");
     }
     if (Conditions.in(fields).status(object.etag(), object.modified().secondsRoundedUp()) != 200) {
-      throw new Failure(Failure.Kind.CONDITION);
+      throw new Failure(Failure.Plain.CONDITION);
     }
   }
 

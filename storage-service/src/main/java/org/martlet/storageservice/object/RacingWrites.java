@@ -108,7 +108,7 @@ public final class RacingWrites {
       }
     } catch (Failure stays) {
       if (stays.kind() != Failure.Kind.MISSING) {
-        throw new Failure(Failure.Kind.UNAVAILABLE);
+        throw Failure.unavailable("a write into a deleted container was not taken back", stays);
       }
     }
   }
@@ -128,7 +128,7 @@ public final class RacingWrites {
             .exclusiveWrites()
             .tell(placement, target.request(tombstone), RacingWrites::hasNoMore)
         != Outcome.TAKEN) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a write into a deleted container was not taken back");
     }
   }
 

@@ -108,7 +108,7 @@ public final class ReplicatedStore implements BodyStore {
       case 416 -> Found.Result.BAD_RANGE;
       default -> {
         answer.discard();
-        throw ObjectVersions.failure(answer);
+        throw ObjectVersions.failure(answer, "reading the object");
       }
     };
   }

@@ -36,7 +36,7 @@ record RewriteRound(
   static ReplicatedStore.Rounds of(StorageCluster cluster, ObjectHead read) {
     String state = read.attributes().get(BackendHeaders.STATE);
     if (state == null) {
-      throw Failure.ofStatus(501);
+      throw Failure.oldFormat();
     }
     return (target, put, condition, delivery) -> {
       DeviceCommand rewrite =
@@ -107,7 +107,7 @@ record RewriteRound(
           throw new Failure(
               Failure.Kind.INVALID,
               "The devices refuse its new form with status " + answer.status() + ".");
-      default -> throw Failure.ofStatus(answer.status());
+      default -> throw Failure.ofStatus(answer.status(), "rewriting the object");
     };
   }
 }

@@ -58,7 +58,7 @@ interface Round {
     @Override
     public Outcome count(BackendAnswer answer) {
       if (answer.status() != write.done()) {
-        throw Failure.ofStatus(answer.status());
+        throw Failure.ofStatus(answer.status(), "writing the object");
       }
       return Outcome.TAKEN;
     }

@@ -24,7 +24,7 @@ record StoredVersion(ObjectTarget target, VersionId version, TimestampSource tim
       TimestampSource timestamps) {
     ContainerInfo container = access.containerOf(path);
     if (!container.exists()) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     return new StoredVersion(
         new ObjectTarget(path, container.policy(), transactionId, true, Versioning.NEVER),
@@ -65,7 +65,8 @@ record StoredVersion(ObjectTarget target, VersionId version, TimestampSource tim
   /// The body of a rewrite comes from devices, so no client is to blame if it breaks off.
   static Failure withoutClient(Failure failure) {
     return switch (failure.kind()) {
-      case CLIENT_GONE, CLIENT_TOO_SLOW -> new Failure(Failure.Kind.UNAVAILABLE);
+      case CLIENT_GONE, CLIENT_TOO_SLOW ->
+          Failure.unavailable("the body broke off during its rewrite", failure);
       default -> failure;
     };
   }

@@ -49,7 +49,7 @@ public interface WriteCondition extends ExclusiveWriter.Condition {
 
   private static WriteCondition matching(Predicate<CurrentObject> fits) {
     return found -> {
-      if (!fits.test(found.orElseThrow(() -> new Failure(Failure.Kind.MISSING)))) {
+      if (!fits.test(found.orElseThrow(() -> new Failure(Failure.Plain.MISSING)))) {
         throw new ConditionFailure("If-Match");
       }
     };

@@ -163,7 +163,7 @@ public final class OpenPartsCount {
       if (response.status() == 404 || response.status() == 410) {
         return new Page(Optional.empty(), List.of());
       }
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("listing the open uploads ended with " + response.status());
     }
     foundListing = true;
     return new Page(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -25,7 +26,11 @@ import org.martlet.storageservice.scope.EncryptionConfig;
 ///
 /// @param hints learns about changes that devices missed
 record KeyWiring(
-    ClusterSettings cluster, ServiceEnvironment process, BackendConfig backend, RepairHints hints) {
+    ClusterSettings cluster,
+    ServiceEnvironment process,
+    BackendConfig backend,
+    RepairHints hints,
+    DeviceAnswers answers) {
   private static final String ACCOUNT = StorageService.ENCRYPTION_ACCOUNT;
   static final String KEYS = "keys";
 
@@ -83,6 +88,7 @@ record KeyWiring(
                 new SimpleMeterRegistry()),
             backend,
             hints,
+            answers,
             Optional.empty())
         .own();
   }

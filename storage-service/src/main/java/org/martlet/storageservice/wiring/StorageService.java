@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterListings;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.Hedging;
@@ -128,10 +129,11 @@ public record StorageService(
     RepairHints hints =
         RepairHints.start(
             process.client(), cluster.servers().signature(), backend, process.meters());
-    KeyWiring wiring = new KeyWiring(cluster, process, backend, hints);
+    DeviceAnswers answers = new DeviceAnswers(System::nanoTime);
+    KeyWiring wiring = new KeyWiring(cluster, process, backend, hints, answers);
     Optional<KeyServices> keys = encryption.map(table -> wiring.open(table, name));
     new KeyMeters(process.meters()).register(keys);
-    return over(config, cluster, process, backend, hints, keys);
+    return over(config, cluster, process, backend, hints, answers, keys);
   }
 
   static StorageService over(
@@ -140,11 +142,14 @@ public record StorageService(
       ServiceEnvironment process,
       BackendConfig backend,
       RepairHints hints,
+      DeviceAnswers answers,
       Optional<KeyServices> encryption) {
     ErrorLimiter limiter =
         new ErrorLimiter(backend.errorLimit(), backend.errorInterval(), process.clock());
     StorageCluster storage =
-        cluster.servers().client(process.client(), backend, limiter, hints, process.clock());
+        cluster
+            .servers()
+            .client(process.client(), backend, limiter, hints, process.clock(), answers);
     ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
     ListingPages pages = new OpenedPages(majority, stored);

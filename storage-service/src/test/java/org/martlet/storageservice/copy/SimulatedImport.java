@@ -216,7 +216,7 @@ final class SimulatedImport implements LocalName {
       act();
     }
     if (!isCalm && random.nextInt(40) == 0) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
   }
 

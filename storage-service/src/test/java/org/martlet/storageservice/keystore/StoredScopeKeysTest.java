@@ -70,7 +70,7 @@ class StoredScopeKeysTest extends KeyCase {
   void nothingPointsToAKeyWhoseWriteHasFailed() {
     beforeNextKey(
         () -> {
-          throw new Failure(Failure.Kind.UNAVAILABLE);
+          throw Failure.unavailable("a fault of the test");
         });
     assertFails(UNAVAILABLE, () -> a.write("bob"));
     assertThat(state.list("scope/", "", 1)).isEmpty();

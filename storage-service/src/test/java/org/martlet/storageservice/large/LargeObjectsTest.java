@@ -123,7 +123,7 @@ class LargeObjectsTest {
           @Override
           public void must(Effect effect, ContainerInfo container) {
             if (!effect.action().reads()) {
-              throw new Failure(Failure.Kind.UNAVAILABLE);
+              throw Failure.unavailable("a fault of the test");
             }
           }
         };

@@ -79,7 +79,7 @@ final class SimulatedProxy {
       return Optional.empty();
     }
     if (answer.status() != 200) {
-      throw Failure.ofStatus(answer.status());
+      throw Failure.ofStatus(answer.status(), "a simulated request");
     }
     String content =
         how.withBody()

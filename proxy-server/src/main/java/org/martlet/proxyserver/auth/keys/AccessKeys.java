@@ -715,6 +715,9 @@ public final class AccessKeys implements Authenticator {
   /// The secret of a stored key. A cluster key made the id, and so sealed the secret, too: if no
   /// key opens it, somebody changed it.
   private static String secretOf(Opened found) {
-    return found.secret().orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+    return found
+        .secret()
+        .orElseThrow(
+            () -> Failure.unavailable("no secret of the cluster opens the stored access key"));
   }
 }

@@ -95,7 +95,10 @@ final class KeyStore {
     return new StoredDocument<Opened>(
             objects,
             BY_ID + id,
-            stored -> read(id, stored).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE)),
+            stored ->
+                read(id, stored)
+                    .orElseThrow(
+                        () -> Failure.unavailable("the stored access key cannot be understood")),
             next -> document.write(next.key(), next.secret().orElseThrow(), random))
         .expiring(next -> next.key().expires());
   }

@@ -163,7 +163,7 @@ public final class KnownEntries<T> {
       Answer<T> newest = next.result().get(patience.toNanos(), TimeUnit.NANOSECONDS).value();
       return Objects.requireNonNull(newest).content;
     } catch (TimeoutException | ExecutionException e) {
-      lookup.giveUp(known, new Failure(Failure.Kind.UNAVAILABLE));
+      lookup.giveUp(known, Failure.unavailable("a user or key was not looked up in time", e));
       return last.content;
     }
   }
@@ -216,7 +216,7 @@ public final class KnownEntries<T> {
     if (isStrong && next.isShared()) {
       return source.find(name);
     }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    throw Failure.unavailable("the lookup of a user or key has failed");
   }
 
   private Answer<T> ask(String name, Entry<T> entry, String mark) {

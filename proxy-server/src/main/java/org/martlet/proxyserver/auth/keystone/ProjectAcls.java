@@ -103,7 +103,7 @@ record ProjectAcls(Keystone keystone, List<String> prefixes, Optional<String> na
     try {
       return keystone.domainOf(project).filter(this::hasNames).isPresent();
     } catch (ProviderUnavailable logged) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("Keystone did not tell the project's domain");
     }
   }
 }

@@ -97,8 +97,9 @@ public final class AccountKeys implements Authenticator {
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.FULL) {
         throw new ApiException(
-            503,
-            "The key cannot be stored now. Try again, or run the command on a machine of the cluster, without a log-in.");
+                503,
+                "The key cannot be stored now. Try again, or run the command on a machine of the cluster, without a log-in.")
+            .because(failure);
       }
       // The operator may need the key to make room.
       id = id(".", latest, account);

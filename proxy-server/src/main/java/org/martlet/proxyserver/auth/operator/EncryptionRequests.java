@@ -210,7 +210,8 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
             throw new ApiException(409, problem.text());
           } catch (Failure failure) {
             throw new ApiException(
-                503, "Too few storage servers answer for the scope keys: see 'martlet status'.");
+                    503, "Too few storage servers answer for the scope keys: see 'martlet status'.")
+                .because(failure);
           }
         });
   }

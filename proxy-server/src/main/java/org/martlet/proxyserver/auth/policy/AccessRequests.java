@@ -194,7 +194,7 @@ public final class AccessRequests {
   private static ApiException refusal(Failure failure, ObjectPath path) {
     return failure.kind() == Failure.Kind.MISSING
         ? new ApiException(ApiCode.NO_SUCH_BUCKET, "You have no bucket " + path.container() + ".")
-        : new ApiException(503, "The bucket cannot be looked up now: try again.");
+        : new ApiException(503, "The bucket cannot be looked up now: try again.").because(failure);
   }
 
   record Draft(Optional<String> policy) {}

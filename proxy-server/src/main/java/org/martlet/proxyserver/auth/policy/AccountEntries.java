@@ -51,7 +51,7 @@ final class AccountEntries {
       throw failure;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.interrupted();
     }
   }
 

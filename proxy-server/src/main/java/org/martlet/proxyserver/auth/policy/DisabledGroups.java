@@ -130,6 +130,6 @@ public final class DisabledGroups {
     } catch (JacksonException e) {
       LOG.error("the disabled groups of account {} are damaged", account);
     }
-    throw new Failure(Failure.Kind.UNAVAILABLE);
+    throw Failure.unavailable("the account's disabled groups cannot be understood");
   }
 }

@@ -56,7 +56,7 @@ public final class Explainer {
     if (!bucket.exists()
         && effect.path().container() != null
         && effect.action() != Action.CREATE_BUCKET) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     Headers attributes = attributes(caller, effect.path());
     ContainerInfo container = draft.apply(bucket).forObject(ObjectTags.in(attributes));
@@ -77,7 +77,7 @@ public final class Explainer {
   AccessSummary summary(ObjectPath path, UnaryOperator<ContainerInfo> draft, ReloadableAuth users) {
     ContainerInfo bucket = cache.containerOf(path);
     if (!bucket.exists()) {
-      throw new Failure(Failure.Kind.MISSING);
+      throw new Failure(Failure.Plain.MISSING);
     }
     String accountAcl = cache.accountInfo(path.account()).header(ListingAttributes.ACCOUNT_ACL);
     return new AccessSummary(path, draft.apply(bucket), accountAcl, users);

@@ -78,7 +78,8 @@ public final class WarningRequests {
     try {
       return new Warnings(found(by, account, call.body()));
     } catch (Failure failure) {
-      throw new ApiException(503, "Users and buckets cannot be looked up now: try again.");
+      throw new ApiException(503, "Users and buckets cannot be looked up now: try again.")
+          .because(failure);
     }
   }
 

@@ -78,7 +78,7 @@ final class LogIns {
     SharedPlaces.Place place =
         places
             .take(Payer.tenantOf(login), PATIENCE)
-            .orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+            .orElseThrow(() -> Failure.unavailable("too many passwords are being checked"));
     try (place) {
       // Others may have logged in with the same key while this thread waited.
       Optional<Opened> meanwhile = remembered(login, proof);

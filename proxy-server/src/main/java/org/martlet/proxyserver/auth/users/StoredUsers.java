@@ -268,7 +268,7 @@ public final class StoredUsers implements ClusterUsers {
     SharedPlaces.Place place =
         hashTurn
             .take(OwnUsers.tenantOf(login), PATIENCE)
-            .orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE));
+            .orElseThrow(() -> Failure.unavailable("too many passwords are being hashed"));
     try (place) {
       return work.get();
     }
@@ -354,7 +354,7 @@ public final class StoredUsers implements ClusterUsers {
         shown.login(),
         entry -> {
           if (entry.user().disabled() || !entry.key().orElseThrow().salt().equals(shown.mark())) {
-            throw new Failure(Failure.Kind.CONDITION);
+            throw new Failure(Failure.Plain.CONDITION);
           }
           return new Opened(
               entry.user().withKeyOf(now(), entry.user().hasKeyFromOwner()), Optional.of(hash));

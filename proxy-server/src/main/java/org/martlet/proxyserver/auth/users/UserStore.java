@@ -74,7 +74,9 @@ final class UserStore {
     return new StoredDocument<>(
         objects,
         name,
-        stored -> read(name, stored).orElseThrow(() -> new Failure(Failure.Kind.UNAVAILABLE)),
+        stored ->
+            read(name, stored)
+                .orElseThrow(() -> Failure.unavailable("the stored user cannot be understood")),
         next -> document.write(next.user(), next.key().orElseThrow(), random));
   }
 
@@ -88,7 +90,7 @@ final class UserStore {
       return Optional.empty();
     }
     return entry(login)
-        .update(1, () -> new Failure(Failure.Kind.CONDITION), old -> old.map(change))
+        .update(1, () -> new Failure(Failure.Plain.CONDITION), old -> old.map(change))
         .map(Opened::user);
   }
 

@@ -104,9 +104,10 @@ public final class SlowAnswers {
                 "an answer broke off (txn: {})",
                 new LoggedTransaction(caller.transactionId()),
                 problem);
-            yield new S3Exception(ErrorCode.INTERNAL_ERROR);
+            yield new S3Exception(ErrorCode.INTERNAL_ERROR, problem);
           }
         };
+    caller.failedLate(error.code().status(), error);
     XmlWriter document =
         XmlWriter.error()
             .element("Code", error.code().text())

@@ -158,7 +158,7 @@ public final class UploadBody implements Body {
                           "The body is longer than the " + limit + " bytes that are read of it.",
                           length,
                           limit)
-                      : new S3Exception(ErrorCode.SERVICE_UNAVAILABLE));
+                      : new S3Exception(ErrorCode.SERVICE_UNAVAILABLE, e));
     }
   }
 

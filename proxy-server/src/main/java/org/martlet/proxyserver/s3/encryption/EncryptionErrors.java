@@ -22,7 +22,7 @@ public final class EncryptionErrors {
           case LOST -> ErrorCode.KMS_INVALID_STATE;
           case UNKNOWN_KMS_KEY -> ErrorCode.KMS_NOT_FOUND;
         };
-    S3Exception problem = new S3Exception(code, String.valueOf(failure.text()));
+    S3Exception problem = new S3Exception(code, String.valueOf(failure.text()), failure);
     if (failure.reason() == KeyFailure.Reason.UNAVAILABLE) {
       problem.headers().set("Retry-After", KeyFailure.RETRY_AFTER_SECONDS);
     }

@@ -1,10 +1,13 @@
 package org.martlet.proxyserver.s3.error;
 
+import com.google.common.base.Preconditions;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
 
 /// Ends a request to the S3 API with an error.
 ///
@@ -23,14 +26,26 @@ public final class S3Exception extends RuntimeException {
   private final transient Map<String, String> details = new LinkedHashMap<>();
   private final transient Headers headers = new Headers();
 
-  /// Uses the usual text of that error.
+  /// Uses the usual text of that error, which must be no server error: that needs a reason.
   public S3Exception(ErrorCode code) {
     this(code, code.message());
+    Preconditions.checkArgument(!Response.isServerError(code.status()), "%s needs a reason", code);
+  }
+
+  /// Uses the usual text of that error.
+  ///
+  /// @param cause only for the log
+  public S3Exception(ErrorCode code, Throwable cause) {
+    this(code, code.message(), cause);
   }
 
   /// @param text for the client: what, where, what to do
   public S3Exception(ErrorCode code, String text) {
-    super(code.text() + ": " + text, null, false, false);
+    this(code, text, null);
+  }
+
+  public S3Exception(ErrorCode code, String text, @Nullable Throwable cause) {
+    super(code.text() + ": " + text, cause, false, false);
     this.code = code;
     this.text = readable(text);
   }

@@ -38,14 +38,14 @@ final class IamErrors {
   }
 
   /// Never `NoSuchEntity`: what the cluster cannot find now may still exist.
-  static QueryException of(Failure failure) {
+  static ApiException of(Failure failure) {
     int status =
         switch (failure.kind()) {
           case FULL -> 507;
           case OLD_FORMAT -> 501;
           default -> 503;
         };
-    return of(new ApiException(status, failure.text(), new Headers()));
+    return new ApiException(status, failure.text(), new Headers(), failure);
   }
 
   private static String ofStatus(int status) {

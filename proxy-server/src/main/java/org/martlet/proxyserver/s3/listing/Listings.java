@@ -114,7 +114,7 @@ public final class Listings {
     }
     SharedMemory.Part sending = memory.part(payer);
     if (!sending.take(content.length)) {
-      throw new S3Exception(ErrorCode.SLOW_DOWN);
+      throw new S3Exception(ErrorCode.SLOW_DOWN, "Too many listings are being sent. Try again.");
     }
     return new Response(
         200, Headers.of("Content-Type", "application/xml"), Bodies.sliced(content, sending::close));

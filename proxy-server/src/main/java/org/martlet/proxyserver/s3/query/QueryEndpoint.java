@@ -60,6 +60,7 @@ public final class QueryEndpoint implements Filter.Next {
       AuditedErrors.note(problem, request);
       return error(service, request, QueryException.of(problem));
     } catch (ApiException problem) {
+      request.failures().answered(problem.status(), problem);
       Response response = error(service, request, service.translate(problem));
       problem.headers().forEach(response.headers()::set);
       return response;
@@ -69,6 +70,7 @@ public final class QueryEndpoint implements Filter.Next {
           request,
           new QueryException(503, "IDPCommunicationError", ProviderUnavailable.FOR_USERS));
     } catch (Failure failure) {
+      request.failures().answered(503, failure);
       return error(
           service,
           request,
@@ -126,6 +128,7 @@ public final class QueryEndpoint implements Filter.Next {
   }
 
   private Response error(QueryService service, RequestContext request, QueryException problem) {
+    request.failures().answered(problem.status(), problem);
     request
         .audit()
         .because(problem.status() == 403 ? String.valueOf(problem.getMessage()) : problem.code());

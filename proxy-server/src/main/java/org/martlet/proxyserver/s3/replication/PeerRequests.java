@@ -47,7 +47,8 @@ public record PeerRequests(Receiver receiver, SharedMemory memory) {
       Preconditions.checkArgument(
           length <= Peer.MAX_MESSAGE, "A message has up to %s bytes.", Peer.MAX_MESSAGE);
       if (!part.take((long) FACTOR * length)) {
-        throw new S3Exception(ErrorCode.SLOW_DOWN);
+        throw new S3Exception(
+            ErrorCode.SLOW_DOWN, "Too many messages of replication are in memory.");
       }
       return PeerRequest.receive(request.headers(), request.body());
     } catch (IllegalArgumentException e) {

@@ -123,6 +123,7 @@ final class FormPostUpload {
               });
       return response.status();
     } catch (ApiException refusal) {
+      request.failures().answered(refusal.status(), refusal);
       return refusal.status();
     } catch (IOException broken) {
       if (file.problem().isEmpty()) {

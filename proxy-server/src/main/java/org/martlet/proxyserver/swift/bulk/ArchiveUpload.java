@@ -61,6 +61,7 @@ public final class ArchiveUpload implements Filter {
       BulkTarget.checkLength(request.headers());
       return extract(requests, format, form.get());
     } catch (BulkRefusal refusal) {
+      request.failures().answeredInPart(refusal.status(), refusal);
       return BulkTarget.respond(refused(refusal), form.get());
     }
   }

@@ -46,6 +46,7 @@ public final class BulkDelete implements Filter {
       checkBody(request.headers());
       return delete(new InnerRequests(request, next, account), form.get());
     } catch (BulkRefusal refusal) {
+      request.failures().answeredInPart(refusal.status(), refusal);
       return BulkTarget.respond(refused(refusal), form.get());
     }
   }

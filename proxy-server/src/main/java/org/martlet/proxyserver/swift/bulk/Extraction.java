@@ -68,6 +68,7 @@ final class Extraction {
     try {
       extract(opener.call());
     } catch (BulkRefusal refusal) {
+      requests.client().failures().answeredInPart(refusal.status(), refusal);
       return answer(refusal.status(), refusal.text());
     } catch (BadArchive e) {
       return answer(400, "Invalid Tar File: " + e.getMessage());

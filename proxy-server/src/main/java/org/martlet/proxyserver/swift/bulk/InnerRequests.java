@@ -48,6 +48,7 @@ record InnerRequests(RequestContext client, Filter.Next next, String account) {
       return response.status();
     } catch (ApiException e) {
       request.audit().because(e);
+      request.failures().answeredInPart(e.status(), e);
       return e.status();
     } catch (HttpFault e) {
       // The client's body broke off, or its archive did.
@@ -59,6 +60,7 @@ record InnerRequests(RequestContext client, Filter.Next next, String account) {
           LoggedTarget.of(request.target()),
           new LoggedTransaction(request.transactionId()),
           e);
+      request.failures().answeredInPart(500, e);
       return 500;
     }
   }

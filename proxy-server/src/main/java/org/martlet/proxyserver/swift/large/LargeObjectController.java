@@ -119,7 +119,7 @@ public final class LargeObjectController implements Controller {
             BulkAnswer.ofUpload(facts, 400, ErrorResponses.inWords(400), refused.failed());
       };
     } catch (Failure failure) {
-      ApiException problem = Failures.answer(failure);
+      ApiException problem = Failures.inBody(request, failure);
       String text =
           problem.text() == null
               ? ErrorResponses.inWords(problem.status())
@@ -159,7 +159,8 @@ public final class LargeObjectController implements Controller {
       }
       List<Failed> failed = new ArrayList<>();
       for (LargeObjects.Refused refused : deleted.get().refused()) {
-        failed.add(Failed.of(name(refused.path()), Failures.answer(refused.why()).status()));
+        failed.add(
+            Failed.of(name(refused.path()), Failures.inBody(request, refused.why()).status()));
       }
       int status = failed.isEmpty() ? 200 : 400;
       return BulkAnswer.ofDeletion(
@@ -167,7 +168,7 @@ public final class LargeObjectController implements Controller {
     } catch (Failure failure) {
       return failure.kind() == Failure.Kind.MISSING
           ? BulkAnswer.ofDeletion(0, 1, 200, "", List.of())
-          : refused(path, ErrorResponses.statusLine(Failures.answer(failure).status()));
+          : refused(path, ErrorResponses.statusLine(Failures.inBody(request, failure).status()));
     } catch (ApiException denial) {
       return refused(path, ErrorResponses.statusLine(denial.status()));
     }

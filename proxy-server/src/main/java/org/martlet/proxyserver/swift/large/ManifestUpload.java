@@ -144,14 +144,14 @@ public final class ManifestUpload implements ManifestCopies {
     for (LargeObjects.Problem problem :
         checked.problems().stream().limit(ManifestParser.MAX_TOLD).toList()) {
       String name = PercentCoding.encodePath(asked.names().get(problem.index()));
-      failed.add(new Failed(name, text(problem)));
+      failed.add(new Failed(name, text(request, problem)));
     }
     return new Outcome.Refused(failed);
   }
 
-  private static String text(LargeObjects.Problem problem) {
+  private static String text(RequestContext request, LargeObjects.Problem problem) {
     return switch (problem.reason()) {
-      case NOT_READ -> status(problem.failure());
+      case NOT_READ -> status(request, problem.failure());
       case NO_SUCH_RANGE -> "Unsatisfiable Range";
       case EMPTY -> "Too small; each segment must be at least 1 byte.";
       case OTHER_SIZE -> "Size Mismatch";
@@ -159,8 +159,9 @@ public final class ManifestUpload implements ManifestCopies {
     };
   }
 
-  private static String status(Optional<Failure> failure) {
-    return ErrorResponses.statusLine(failure.map(why -> Failures.answer(why).status()).orElse(503));
+  private static String status(RequestContext request, Optional<Failure> failure) {
+    Failure why = failure.orElseGet(() -> Failure.unavailable("a segment was not checked"));
+    return ErrorResponses.statusLine(Failures.inBody(request, why).status());
   }
 
   /// @param told further headers of the answer

@@ -82,7 +82,7 @@ public final class ListEndpoints implements Filter {
     try {
       return info.containerOf(object).policy();
     } catch (Failure e) {
-      throw new ApiException(503);
+      throw new ApiException(503, e);
     }
   }
 

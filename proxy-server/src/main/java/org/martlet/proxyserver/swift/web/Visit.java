@@ -51,6 +51,7 @@ record Visit(
     try {
       return next.handle(asked);
     } catch (ApiException e) {
+      asked.failures().answered(e.status(), e);
       return ErrorResponses.of(e);
     }
   }

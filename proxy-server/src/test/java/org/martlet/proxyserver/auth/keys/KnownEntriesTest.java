@@ -40,7 +40,7 @@ class KnownEntriesTest {
         @Override
         public String mark(String name) {
           if (isStrong && isDown) {
-            throw new Failure(Failure.Kind.UNAVAILABLE);
+            throw Failure.unavailable("a fault of the test");
           }
           return marks.mark(name);
         }
@@ -83,7 +83,7 @@ class KnownEntriesTest {
   private Optional<Opened> look(String id) {
     asked++;
     if (isDown || failures-- > 0) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     return Optional.ofNullable(stored.get(id));
   }

@@ -66,7 +66,7 @@ class IdentityPoliciesTest {
           @Override
           public boolean mayBeSet(String account) {
             if (areAccountsDown) {
-              throw new Failure(Failure.Kind.UNAVAILABLE);
+              throw Failure.unavailable("a fault of the test");
             }
             return flagged.contains(account);
           }

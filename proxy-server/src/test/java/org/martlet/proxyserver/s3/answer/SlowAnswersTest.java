@@ -74,7 +74,7 @@ class SlowAnswersTest {
   void whatIsSoonDoneHasItsOwnStatusAndHeaders() throws Exception {
     Response answer = answer(Duration.ofDays(1), SlowAnswersTest::result);
     assertThat(answer.headers().get("x-amz-version-id")).isEqualTo("1");
-    Failure failure = new Failure(Failure.Kind.MISSING);
+    Failure failure = new Failure(Failure.Plain.MISSING);
     assertThatThrownBy(
             () ->
                 answer(
@@ -97,7 +97,7 @@ class SlowAnswersTest {
     assertThat(
             late(
                 () -> {
-                  throw new Failure(Failure.Kind.UNAVAILABLE);
+                  throw Failure.unavailable("a fault of the test");
                 }))
         .startsWith("<Error><Code>PreconditionFailed</Code>")
         .contains("<Condition>If-Match</Condition>");

@@ -73,7 +73,7 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
           admission.manifest(new BlockingBody(body).readAll(LocalVersions.MAX_MANIFEST));
       LargeObjects.write(manifest, object, (stored, text) -> write(offer, stored, text, guard));
     } catch (HttpFault e) {
-      throw new Failure(Failure.Kind.CLIENT_GONE);
+      throw new Failure(Failure.Plain.CLIENT_GONE);
     }
   }
 

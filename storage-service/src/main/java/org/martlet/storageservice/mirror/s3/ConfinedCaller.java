@@ -21,7 +21,7 @@ record ConfinedCaller(String transactionId, Instant at, ObjectPath bucket, Mirro
     boolean isPart = !effect.path().account().equals(asked.account());
     if ((name != null && !isPart && !mirror.concerns(name))
         || !(asked.equals(bucket) || S3Destination.segmentsOf(bucket).contains(asked))) {
-      throw new Failure(Failure.Kind.DENIED);
+      throw new Failure(Failure.Plain.DENIED);
     }
   }
 

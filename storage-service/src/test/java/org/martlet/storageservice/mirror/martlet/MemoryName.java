@@ -227,7 +227,7 @@ final class MemoryName implements NameRecords, NameWrites {
   private Held live(VersionId version) {
     return Optional.ofNullable(records.get(version))
         .filter(held -> held.kind == VersionState.Kind.BODY)
-        .orElseThrow(() -> new Failure(Failure.Kind.MISSING));
+        .orElseThrow(() -> new Failure(Failure.Plain.MISSING));
   }
 
   @Override
@@ -285,7 +285,7 @@ final class MemoryName implements NameRecords, NameWrites {
   public void remove(VersionId version, Timestamp at, boolean leavesMarker) {
     meanwhile.run();
     if (version.isLockable() && isLocked(live(version).id)) {
-      throw new Failure(Failure.Kind.DENIED);
+      throw new Failure(Failure.Plain.DENIED);
     }
     merge(
         new Held(

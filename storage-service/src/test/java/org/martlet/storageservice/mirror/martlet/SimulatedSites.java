@@ -100,7 +100,7 @@ final class SimulatedSites {
 
   private void disturb() {
     if (chance(60)) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a fault of the test");
     }
     if (depth == 0 && chance(12)) {
       depth++;
