@@ -94,6 +94,11 @@ public final class Members {
     return new BackendAnswer(status, response.headers(), response.body(), Optional.of(node));
   }
 
+  /// Notes for the log why a device's rows were not reconciled.
+  public void notReconciled(BackendNode node, BackendRequest request, String why) {
+    client.answers().failed(request.transactionId(), node, "reconciliation", why);
+  }
+
   /// The rows of a device.
   ///
   /// @param patience for each of its answers

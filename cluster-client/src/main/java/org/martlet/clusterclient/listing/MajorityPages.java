@@ -95,9 +95,10 @@ public final class MajorityPages implements ListingPages {
       BackendRequest telling =
           request.withHeaders(request.headers().copy().set(BackendHeaders.TELL_SPAN, "true"));
       Set<BackendNode> left = new HashSet<>();
+      Set<BackendNode> failed = new HashSet<>();
       int attempt = 1;
       while (true) {
-        try (Poll poll = new Poll(members, telling, cluster.listingHedging())) {
+        try (Poll poll = new Poll(members, telling, cluster.listingHedging(), failed)) {
           Optional<Reply> first = poll.open(config.nodeTimeout());
           boolean isFinal =
               first.isPresent() && (first.get().isRefusal() || poll.confirm(first.get()));

@@ -3,6 +3,7 @@ package org.martlet.clusterclient.listing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,11 +34,14 @@ final class Poll implements AutoCloseable {
   /// A device is late after twice the time of the fastest one, plus this.
   private static final long SLACK_NANOS = Duration.ofMillis(10).toNanos();
 
+  private static final long SUBSTITUTE_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final Members members;
   private final Electorate electorate;
   private final List<BackendNode> order;
   private final BackendRequest request;
   private final Hedging hedging;
+  private final Set<BackendNode> failed;
   private final Semaphore arrived = new Semaphore(0);
   private final long began;
 
@@ -57,10 +61,13 @@ final class Poll implements AutoCloseable {
 
   /// @param request the client's GET or HEAD
   /// @param hedging when to ask for a page again although its device answers
-  Poll(Members members, BackendRequest request, Hedging hedging) {
+  /// @param failed the devices that this read could not reconcile; this adds to it
+  Poll(Members members, BackendRequest request, Hedging hedging, Set<BackendNode> failed) {
+    this.failed = failed;
     this.members = members;
     this.electorate = members.placement().electorate();
-    this.order = members.inOrder();
+    this.order = new ArrayList<>(members.inOrder());
+    order.sort(Comparator.comparing(failed::contains));
     this.request = request;
     this.hedging = hedging;
     this.began = now();
@@ -104,7 +111,18 @@ final class Poll implements AutoCloseable {
   }
 
   private boolean isOpen() {
-    return !pages.isEmpty() && (pages.getFirst().isRefusal() || hasOldServer() || isHeard());
+    return !pages.isEmpty()
+        && (pages.getFirst().isRefusal() || hasOldServer() || (isHeard() && !awaitsSubstitute()));
+  }
+
+  /// Whether the majority needs a device that has failed, while another one may still answer.
+  /// That one may hang, so it gets only a part of the time.
+  private boolean awaitsSubstitute() {
+    return !failed.isEmpty()
+        && now() - began < SUBSTITUTE_NANOS
+        && !electorate.isHeard(
+            Reply.standings(replies.stream().filter(reply -> !hasFailed(reply)).toList()))
+        && pending.stream().anyMatch(call -> !failed.contains(call.node));
   }
 
   private long grace() {
@@ -218,6 +236,16 @@ final class Poll implements AutoCloseable {
       isInTime = await(end - now());
     }
     return page();
+  }
+
+  /// Notes that a device has answered, but could not be reconciled.
+  void failed(BackendNode node, String why) {
+    failed.add(node);
+    members.notReconciled(node, request, why);
+  }
+
+  boolean hasFailed(Reply reply) {
+    return failed.contains(reply.node());
   }
 
   boolean isHeard() {

@@ -2,7 +2,6 @@ package org.martlet.clusterclient.listing;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +11,7 @@ import org.martlet.common.exchange.RowExchange;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.RowSpan;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.martlet.common.runtime.Failures;
 
 /// Makes a page that a majority has, although its replicas differ: brings the rows of its span from
 /// the others to one of them, takes the page from that one, and brings its rows to the others.
@@ -26,7 +24,6 @@ import org.slf4j.LoggerFactory;
 /// - Bounds: those of a [RowExchange], one at a time.
 /// - Threads: one, which is blocked.
 final class Reconciliation {
-  private static final Logger LOG = LoggerFactory.getLogger(Reconciliation.class);
 
   private final Members members;
   private final Poll poll;
@@ -49,20 +46,23 @@ final class Reconciliation {
     this.poll = poll;
     this.terms = terms;
     this.patience = patience;
-    this.others = majority(members.placement().electorate(), poll.replies());
+    this.others = majority(members.placement().electorate(), poll);
     this.source = others.removeFirst();
   }
 
-  /// As few as will do, the one with the latest rows first: then the fewest rows move.
-  private static List<Reply> majority(Electorate electorate, Collection<Reply> replies) {
-    List<Reply> chosen = new ArrayList<>(replies);
-    chosen.sort(Comparator.comparing(Reply::weight).reversed());
+  /// As few as will do, the one with the latest rows first: then the fewest rows move. Those that
+  /// have failed in an earlier attempt are the first to be left out.
+  private static List<Reply> majority(Electorate electorate, Poll poll) {
+    List<Reply> chosen = new ArrayList<>(poll.replies());
+    Comparator<Reply> latestFirst = Comparator.comparing(Reply::weight).reversed();
+    chosen.sort(Comparator.comparing(poll::hasFailed).thenComparing(latestFirst));
     for (int i = chosen.size() - 1; i > 0; i--) {
       Reply spare = chosen.remove(i);
       if (!electorate.isHeard(Reply.standings(chosen))) {
         chosen.add(i, spare);
       }
     }
+    chosen.sort(latestFirst);
     return chosen;
   }
 
@@ -87,6 +87,7 @@ final class Reconciliation {
       Optional<Reply> page =
           poll.pageFrom(source.node(), patience).filter(reply -> !reply.hasLeft());
       if (page.isEmpty()) {
+        poll.failed(source.node(), "it gave no page");
         break;
       }
       RowSpan needed = page.get().proof().span().orElse(span);
@@ -126,10 +127,15 @@ final class Reconciliation {
     try {
       RowExchange.Outcome outcome = exchange.thereOnly(span);
       metFull = outcome == RowExchange.Outcome.PEER_FULL;
-      return outcome == RowExchange.Outcome.SAME;
-    } catch (ReplicaFault | LocalFault e) {
-      LOG.debug("rows did not get from {} to {}", from.node().key(), to.node().key(), e);
-      return false;
+      if (outcome == RowExchange.Outcome.SAME) {
+        return true;
+      }
+      poll.failed(to.node(), "the exchange of rows ended as " + outcome);
+    } catch (ReplicaFault e) {
+      poll.failed(to.node(), Failures.withCauses(e));
+    } catch (LocalFault e) {
+      poll.failed(from.node(), Failures.withCauses(e));
     }
+    return false;
   }
 }

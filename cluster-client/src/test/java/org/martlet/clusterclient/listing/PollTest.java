@@ -3,6 +3,7 @@ package org.martlet.clusterclient.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -21,7 +22,11 @@ class PollTest {
         100,
         () -> {
           try (Poll poll =
-              new Poll(devices.cluster.members(path), get, devices.cluster.listingHedging())) {
+              new Poll(
+                  devices.cluster.members(path),
+                  get,
+                  devices.cluster.listingHedging(),
+                  new HashSet<>())) {
             assertThat(poll.confirm(poll.open(Duration.ofSeconds(10)).orElseThrow())).isTrue();
           }
         });

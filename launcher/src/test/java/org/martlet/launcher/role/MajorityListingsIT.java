@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendClient;
 import org.martlet.clusterclient.backend.BackendConfig;
@@ -82,6 +84,7 @@ class MajorityListingsIT {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final Set<ListingNode> down = ConcurrentHashMap.newKeySet();
   private final Set<ListingNode> paused = ConcurrentHashMap.newKeySet();
+  private final Set<ListingNode> withoutExchange = ConcurrentHashMap.newKeySet();
   private Consumer<Request> beforeEach = request -> {};
   private BiConsumer<ListingNode, Headers> edit = (node, headers) -> {};
   private MajorityPages pages = pages(Consistency.STRONG);
@@ -281,6 +284,19 @@ class MajorityListingsIT {
     assertThat(list("")).containsExactly("a", "b");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, VOTER", "1, VOTER", "2, VOTER", "0, FILLING", "1, FILLING", "2, FILLING"})
+  void aDeviceThatAnswersButExchangesNoRowsIsLeftOut(int index, Standing standing)
+      throws Exception {
+    ListingNode bad = NODES.get(index);
+    put("a", bad, NODES.get((index + 1) % 3));
+    put("b", bad, NODES.get((index + 2) % 3));
+    edit = (node, headers) -> (node == bad ? standing : Standing.VOTER).write(headers);
+    withoutExchange.add(bad);
+
+    assertThat(list("")).containsExactly("a", "b");
+  }
+
   @Test
   void aPageOfDirectoriesMovesOnlyTheRowsThatDiffer() throws Exception {
     Timestamp at = Timestamp.parse("" + clock);
@@ -401,7 +417,8 @@ class MajorityListingsIT {
           NODES.stream().filter(one -> one.port() == to.port()).findAny().orElseThrow();
       requests.add(request.rawPath());
       beforeEach.accept(request);
-      if (down.contains(node)) {
+      if (down.contains(node)
+          || (withoutExchange.contains(node) && request.rawPath().contains("replication"))) {
         return new Sent(
             CompletableFuture.failedFuture(new HttpFault(HttpFault.Kind.CONNECT, "down")));
       }
