@@ -49,4 +49,9 @@ public final class Layouts {
   static LayoutRing objects(Layout layout) {
     return layout.ring(Layout.OBJECT).orElseThrow();
   }
+
+  /// A cluster of one with so few partitions that a pass of replication costs next to nothing.
+  public static Layout coarse(Member first) {
+    return Layout.first(first, 4);
+  }
 }

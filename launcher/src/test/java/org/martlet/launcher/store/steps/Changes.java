@@ -1,0 +1,121 @@
+package org.martlet.launcher.store.steps;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Version;
+import org.martlet.launcher.store.world.Answer;
+import org.martlet.launcher.store.world.Call;
+
+/// Steps that change a version in place, or remove it.
+record Changes(Stage stage) {
+  static final String TAG = "<Tag><Key>old</Key><Value>yes</Value></Tag>";
+
+  /// Swift's POST, which sets the expiry or removes it.
+  void post(Step step) {
+    Name name = stage.buckets.object(step, "name");
+    Requests.Change change = ofCurrent(step, name).refusedBy(400, 403).leftOpenBy(307);
+    // A POST replaces the header that makes a dynamic large object.
+    Skipped.unless(name.mayShow().stream().noneMatch(one -> one.content.isLinked()));
+    Instant at = Options.expiry(stage, step, name.bucket, 3);
+    name.expire(at, change.attempt);
+    Call call = Call.swift("POST", name.path());
+    change.send(at.equals(Instant.MAX) ? call : call.with("X-Delete-At", at.getEpochSecond()));
+  }
+
+  void tag(Step step) {
+    Name name = stage.buckets.object(step, "name");
+    boolean isTagged = step.flag(Feature.RULES, 4, "tagged");
+    Requests.Change change = ofCurrent(step, name);
+    name.change(
+        change.attempt,
+        (version, attempt) ->
+            version.tagged.set(isTagged, attempt.sureIf(!version.content.isLinked())));
+    String target = name.path() + "?tagging";
+    change.send(
+        isTagged
+            ? Call.s3("PUT", target).document("<Tagging><TagSet>%s</TagSet></Tagging>", TAG)
+            : Call.s3("DELETE", target));
+  }
+
+  void acl(Step step) {
+    Name name = stage.buckets.object(step, "name");
+    ofCurrent(step, name).send(Call.s3("PUT", name.path() + "?acl").with("x-amz-acl", "private"));
+  }
+
+  private Requests.Change ofCurrent(Step step, Name name) {
+    return stage
+        .requests
+        .of(step, name)
+        .leftOpenBy(404, 405, 409)
+        .onlyIf(
+            name.mayBeAbsent(),
+            answer -> answer.status() == 404,
+            "an acknowledged object is there");
+  }
+
+  void lock(Step step) {
+    Name name =
+        stage.buckets.name(
+            step, "name", one -> one.bucket.name.equals(Buckets.VAULT) && !one.ids().isEmpty());
+    String id = id(step, name);
+    Skipped.unless(name.bucket.name.equals(Buckets.VAULT) && name.body(id).isPresent());
+    Version version = name.body(id).get();
+    Requests.Change change = stage.requests.of(step, name).leftOpenBy(400, 403, 404, 409);
+    String kind = step.pick("with", "retention", "hold", "no-hold");
+    if (kind.equals("retention")) {
+      Instant until = stage.clocks.now().plus(Duration.ofDays(12)).truncatedTo(ChronoUnit.SECONDS);
+      version.retention.set(until, change.attempt);
+      change.send(
+          Call.s3("PUT", name.path() + "?retention&versionId=" + id)
+              .document(
+                  "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>",
+                  until));
+    } else {
+      version.held.set(kind.equals("hold"), change.attempt);
+      change.send(hold(name.path(), id, kind.equals("hold")));
+    }
+  }
+
+  static Call hold(String path, String id, boolean isOn) {
+    return Call.s3("PUT", path + "?legal-hold&versionId=" + id)
+        .document("<LegalHold><Status>%s</Status></LegalHold>", isOn ? "ON" : "OFF");
+  }
+
+  void removeVersion(Step step) {
+    Name name = stage.buckets.name(step, "name", one -> !one.ids().isEmpty());
+    remove(step, name, id(step, name));
+  }
+
+  void remove(Step step, Name name, String id) {
+    Requests.Change change = stage.requests.of(step, name).refusedBy(403).leftOpenBy(400, 404, 409);
+    change.onlyIf(
+        name.mayLackBody(id) || !name.body(id).map(one -> one.isLocked(stage.clocks)).orElse(false),
+        Answer::isSuccess,
+        "a locked version stays");
+    name.remove(id, change.attempt);
+    change.send(
+        step.pick("api", "s3", "swift").equals("s3")
+            ? Call.s3("DELETE", name.path() + "?versionId=" + id)
+            : Call.swift("DELETE", name.path() + "?version-id=" + id));
+  }
+
+  void makeCurrent(Step step) {
+    Name name = stage.buckets.name(step, "name", one -> one.ids().size() > 1);
+    String id = id(step, name);
+    Requests.Change change =
+        stage.requests.of(step, name).exclusive().refusedBy(400).leftOpenBy(404, 409);
+    Skipped.unless(name.body(id).isPresent());
+    name.makeCurrent(name.body(id).get(), change.attempt);
+    change.send(Call.swift("PUT", name.path() + "?version-id=" + id));
+  }
+
+  /// Scripts count versions from the newest.
+  private static String id(Step step, Name name) {
+    List<String> ids = name.ids();
+    Skipped.unless(!ids.isEmpty());
+    return ids.get(Math.min(step.number("version", 1, 1, 2, 2, 3, 9), ids.size()) - 1);
+  }
+}

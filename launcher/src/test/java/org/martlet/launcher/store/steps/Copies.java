@@ -1,0 +1,95 @@
+package org.martlet.launcher.store.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.martlet.launcher.store.model.Attempt;
+import org.martlet.launcher.store.model.Content;
+import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Version;
+import org.martlet.launcher.store.world.Answer;
+import org.martlet.launcher.store.world.Call;
+
+/// Steps that give an object a second name, or another one.
+record Copies(Stage stage) {
+  void copy(Step step) {
+    Name from = stage.buckets.object(step, "from");
+    Name to = stage.buckets.name(step, "to", name -> name != from);
+    Skipped.unless(stage.buckets.site(from.bucket) == stage.buckets.site(to.bucket) && from != to);
+    Call call =
+        switch (step.pick("by", "s3", "swift-copy", "swift-put")) {
+          case "s3" ->
+              Call.s3("PUT", to.path())
+                  .with("x-amz-copy-source", from.path())
+                  .with("x-amz-metadata-directive", "REPLACE")
+                  .with("x-amz-tagging-directive", "REPLACE");
+          case "swift-copy" ->
+              Call.swift("COPY", from.path())
+                  .with("Destination", to.path())
+                  .with("X-Fresh-Metadata", true);
+          default ->
+              Call.swift("PUT", to.path())
+                  .with("X-Copy-From", from.path())
+                  .with("X-Fresh-Metadata", true);
+        };
+    Requests.Change change = reading(step, from, to).refusedBy(404);
+    List<Content> contents =
+        from.mayShow().stream()
+            .map(one -> new Content(one.content.size(), false))
+            .distinct()
+            .toList();
+    contents.forEach(
+        content ->
+            Writes.enter(
+                change,
+                to,
+                content,
+                Options.none(stage, to.bucket).traits(),
+                contents.size() == 1));
+    change.send(call);
+  }
+
+  void rename(Step step) {
+    Name from = stage.buckets.object(step, "from");
+    Name to = stage.buckets.name(step, "to", name -> name != from && name.mayBeAbsent());
+    Skipped.unless(stage.buckets.site(from.bucket) == stage.buckets.site(to.bucket) && from != to);
+    Requests.Change change = reading(step, from, to).refusedBy(400, 404);
+    boolean isTaken = !to.mayBeAbsent();
+    change.onlyIf(!isTaken, Answer::isSuccess, "a rename overwrites nothing").leftOpenBy(409);
+    List<Version> sources = from.mayShow();
+    List<Version> renamed = new ArrayList<>();
+    for (Version source : sources) {
+      Version.Traits kept = source.traits();
+      renamed.addAll(
+          Writes.enter(
+              change,
+              to,
+              source.content,
+              new Version.Traits(
+                  kept.expiry(),
+                  kept.tagged(),
+                  Options.none(stage, to.bucket).traits().retention()),
+              sources.size() == 1));
+    }
+    // "If somebody writes or changes the object meanwhile, it keeps its name."
+    Attempt deletion = new Attempt(stage.clocks.now());
+    from.deleteAfter(renamed, deletion);
+    change.then(
+        answer ->
+            deletion.end(
+                answer.isSuccess()
+                    ? Attempt.Outcome.ACKNOWLEDGED
+                    : answer.isFailure() ? Attempt.Outcome.UNKNOWN : Attempt.Outcome.REFUSED,
+                stage.clocks));
+    change.send(Call.swift("COPY", from.path()).with("X-Rename-To", to.path().substring(1)));
+  }
+
+  private Requests.Change reading(Step step, Name from, Name to) {
+    return stage
+        .requests
+        .of(step, from, to)
+        .onlyIf(
+            from.mayBeAbsent(), answer -> answer.status() == 404, "an acknowledged object is there")
+        .onlyIf(
+            !from.mayShow().isEmpty(), Answer::isSuccess, "what was deleted or refused is gone");
+  }
+}

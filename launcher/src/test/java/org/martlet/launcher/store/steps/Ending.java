@@ -1,0 +1,99 @@
+package org.martlet.launcher.store.steps;
+
+import com.google.common.collect.ListMultimap;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.launcher.store.model.Reads;
+import org.martlet.launcher.store.model.Violation;
+import org.martlet.launcher.store.world.Answer;
+import org.martlet.launcher.store.world.Call;
+import org.martlet.launcher.store.world.Census;
+import org.martlet.launcher.store.world.Site;
+
+/// The last two steps of a seed.
+record Ending(Stage stage) {
+  /// What a cluster keeps for itself: its layout, users, keys, remotes, and one state for each job.
+  private static final Pattern KEPT =
+      Pattern.compile(
+          "/\\.(layout|cluster|users|access|encryption|remotes|capacity).*|.* CHOICE .*");
+
+  /// Heals, lets 40 days pass, and reads everything again.
+  void age(Step step) throws IOException {
+    settle(step);
+    stage.services.live(Duration.ofDays(40), () -> false);
+    stage.jobs.collect();
+    stage.mirror.finish();
+    stage.comparison.all(Comparison.Rigour.SETTLED);
+  }
+
+  private void settle(Step step) throws IOException {
+    stage.services.release();
+    stage.writes.endAll();
+    stage.site.machines.forEach(machine -> machine.skew(Duration.ZERO));
+    stage.health.repair(step);
+    stage.imports.finish();
+    stage.mirror.finish();
+  }
+
+  /// Deletes everything. The devices must then become empty.
+  void deleteAll(Step step) throws IOException {
+    settle(step);
+    boolean byReaper = step.flag(Feature.ALWAYS, 4, "account");
+    for (Site site : stage.sites()) {
+      List<String> buckets =
+          Answer.elements(stage.requests.insist(site, Call.s3("GET", "/")).text(), "Name");
+      buckets.forEach(bucket -> unprotect(site, "/" + bucket));
+      if (byReaper) {
+        stage.requests.insist(site, Call.swift("DELETE", ""));
+      } else {
+        buckets.forEach(bucket -> delete(site, "/" + bucket));
+      }
+    }
+    stage.buckets.all().clear();
+    stage.services.live(Duration.ofDays(90), () -> leftovers().isEmpty());
+    Violation.unless(leftovers().isEmpty(), "nothing is left of what was deleted", leftovers());
+  }
+
+  private void unprotect(Site site, String bucket) {
+    stage.requests.insist(site, Call.s3("DELETE", bucket + "?replication"));
+    stage.requests.insist(site, Call.swift("POST", bucket).with("X-Remove-Versions-Location", "x"));
+    if (bucket.equals("/" + Buckets.VAULT)) {
+      versions(site, bucket)
+          .forEach(
+              (key, row) -> {
+                if (row.size() >= 0) {
+                  stage.requests.insist(site, Changes.hold(bucket + "/" + key, row.id(), false));
+                }
+              });
+    }
+  }
+
+  private void delete(Site site, String bucket) {
+    versions(site, bucket)
+        .forEach(
+            (key, row) ->
+                stage.requests.insist(
+                    site, Call.s3("DELETE", bucket + "/" + key + "?versionId=" + row.id())));
+    stage.requests.insist(site, Call.s3("DELETE", bucket));
+  }
+
+  private ListMultimap<String, Reads.Row> versions(Site site, String bucket) {
+    return Comparison.rows(stage.requests.insist(site, Call.s3("GET", bucket + "?versions")));
+  }
+
+  private List<String> leftovers() {
+    List<String> found = new ArrayList<>();
+    for (Site site : stage.sites()) {
+      try {
+        found.addAll(new Census(site.first()).all());
+      } catch (ReplicaFault e) {
+        found.add(e.getMessage());
+      }
+    }
+    return found.stream().filter(KEPT.asMatchPredicate().negate()).toList();
+  }
+}

@@ -1,0 +1,217 @@
+package org.martlet.launcher.store.steps;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.martlet.control.change.Plan;
+import org.martlet.control.change.Removal;
+import org.martlet.control.change.Rollout;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.layout.Steps;
+import org.martlet.control.operator.UserMistake;
+import org.martlet.launcher.store.model.Content;
+import org.martlet.launcher.store.world.Machine;
+
+/// Steps that break something, or change the rings.
+final class Faults {
+  /// How far a clock may be from the true time.
+  static final Duration SKEW = Duration.ofSeconds(10);
+
+  private final Stage stage;
+
+  /// The one disk that may lack something, until `status` is healthy.
+  private Optional<Path> damaged = Optional.empty();
+
+  private boolean mayHaveRot;
+
+  Faults(Stage stage) {
+    this.stage = stage;
+  }
+
+  /// Cuts a machine off, mostly in the very moment in which the others are back.
+  void cut(Step step) {
+    Skipped.unless(stage.site.machines.size() > 1);
+    if (!step.flag(Feature.CUTS, 1, "too")) {
+      heal(step);
+    }
+    stage.world.network.cut(step.oneOf("machine", stage.site.machines).host);
+  }
+
+  void heal(Step step) {
+    stage.world.network.heal();
+    stage.comparison.touchAll();
+  }
+
+  /// What a machine has done alone reaches the others.
+  void recover(Step step) {
+    heal(step);
+    stage.services.replicate();
+    stage.comparison.read(step);
+  }
+
+  void stop(Step step) throws IOException {
+    Machine machine = step.oneOf("machine", stage.machines());
+    stop(machine);
+    if (stage.site.machines.size() == 1 && machine == stage.site.first()) {
+      machine.start();
+    }
+  }
+
+  /// What its trapped work has not sent yet is lost.
+  private void stop(Machine machine) {
+    stage.world.network.whileDead(
+        machine.host,
+        () -> {
+          stage.services.release();
+          machine.stop();
+        });
+    stage.comparison.touchAll();
+  }
+
+  void start(Step step) throws IOException {
+    Skipped.unless(!stage.machines().stream().allMatch(Machine::runs));
+    startAll();
+  }
+
+  void startAll() throws IOException {
+    for (Machine machine : stage.machines()) {
+      machine.start();
+    }
+  }
+
+  void wipe(Step step) throws IOException {
+    Machine machine = step.oneOf("machine", stage.site.machines);
+    Path disk = damage(step, machine);
+    stop(machine);
+    machine.replace(disk);
+    machine.start();
+  }
+
+  /// Flips a bit in one of the last bodies of a disk.
+  void flip(Step step) throws IOException {
+    Path disk = damage(step, step.oneOf("machine", stage.site.machines));
+    mayHaveRot = true;
+    try (Stream<Path> all = Files.walk(disk.resolve(step.pick("in", "volumes", "blobs")))) {
+      List<Path> files =
+          all.filter(Files::isRegularFile).sorted(Comparator.reverseOrder()).toList();
+      Skipped.unless(!files.isEmpty());
+      Path file = files.get(Math.min(step.number("file", 1, 1, 2), files.size()) - 1);
+      int at = Files.readString(file, StandardCharsets.ISO_8859_1).lastIndexOf(Content.MARK);
+      Skipped.unless(at >= 0);
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        channel.write(ByteBuffer.wrap(new byte[] {'<' ^ 1}), at);
+      }
+    } catch (NoSuchFileException | UncheckedIOException removedMeanwhile) {
+      Skipped.unless(false);
+    }
+  }
+
+  private Path damage(Step step, Machine machine) {
+    Path disk = step.oneOf("disk", machine.disks);
+    boolean hasOtherCopies =
+        stage.site.shape.machines() * stage.site.shape.disks() >= 3
+            && damaged.orElse(disk).equals(disk);
+    Skipped.unless(hasOtherCopies || !KnownFault.LAST_COPY.isOpen());
+    damaged = Optional.of(disk);
+    return disk;
+  }
+
+  boolean mayHaveRot() {
+    return mayHaveRot;
+  }
+
+  void scrubbed() {
+    mayHaveRot = false;
+  }
+
+  /// "Healthy" is taken at its word: any other disk may go now.
+  void healthy() {
+    damaged = damaged.filter(any -> mayHaveRot);
+  }
+
+  void skew(Step step) {
+    Skipped.unless(stage.clocks.skew().isPositive());
+    step.oneOf("machine", stage.site.machines).skew(SKEW.multipliedBy(step.number("by", 0, 1, -1)));
+  }
+
+  /// Takes one step of `martlet cluster apply`. If nothing is pending, a machine joins before, or a
+  /// disk is removed.
+  void changeRing(Step step) throws IOException {
+    Skipped.unless(stage.site.isConnected() && !stage.services.isHeld() && damaged.isEmpty());
+    try {
+      if (!isPending() && stage.site.machines.size() < 4 && step.flag(Feature.RINGS, 5, "join")) {
+        stage.site.join();
+      } else if (!isPending()) {
+        Removal removal =
+            new Removal(
+                List.of(step.oneOf("machine", stage.site.machines).host),
+                Optional.of("d2"),
+                Presence.DRAINING);
+        Skipped.unless(stage.site.shape.machines() > 1);
+        stage.world.call(
+            "a removal",
+            () ->
+                stage
+                    .site
+                    .layouts()
+                    .change(layout -> removal.marked(layout, stage.site.first().nodes(), false)));
+      }
+    } catch (CompletionException refused) {
+      noteRefusal(refused);
+    }
+    stage.services.replicate();
+    apply();
+    stage.comparison.touchAll();
+  }
+
+  boolean isPending() {
+    return Steps.next(stage.site.first().cluster().layout().orElseThrow(), stage.clocks.now())
+        .isPresent();
+  }
+
+  /// With a timeout that has passed: it takes the next step if the data is in its place.
+  void apply() {
+    Machine machine = stage.site.first();
+    try {
+      stage.world.call(
+          "apply",
+          () -> {
+            Layout layout = stage.site.layouts().read();
+            return new Rollout(
+                    machine.cluster(),
+                    machine.nodes(),
+                    stage.site.layouts(),
+                    new PrintWriter(Writer.nullWriter()),
+                    Optional.of(Instant.EPOCH))
+                .run(layout, Plan.of(layout, Map.of(), stage.clocks.now()));
+          });
+    } catch (CompletionException stopped) {
+      noteRefusal(stopped);
+    }
+  }
+
+  private void noteRefusal(CompletionException e) {
+    if (!(e.getCause() instanceof UserMistake
+        || e.getCause() instanceof IllegalArgumentException)) {
+      throw e;
+    }
+    stage.world.log.note("  " + e.getCause().getMessage());
+  }
+}

@@ -1,0 +1,125 @@
+package org.martlet.launcher.store.steps;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// Draws the steps of a seed: first its features and its own mix of actions, and then each step.
+/// `-Dstore.features=A,B` chooses the features instead.
+final class Generator {
+  /// Steps that are drawn alike seldom meet. So they mostly follow the life of an object: it is
+  /// written and changed, each under another fault, and then some work comes across it.
+  private static final List<Action.Role> RHYTHM =
+      List.of(
+          Action.Role.FAULT,
+          Action.Role.WRITE,
+          Action.Role.FAULT,
+          Action.Role.CHANGE,
+          Action.Role.WORK,
+          Action.Role.OTHER);
+
+  private final Step.Dice dice;
+  private final List<Action> urn = new ArrayList<>();
+  private final int steps;
+  private final Deque<Action> ending =
+      new ArrayDeque<>(
+          Boolean.getBoolean("noend")
+              ? List.of(Action.REPAIR)
+              : List.of(Action.AGE, Action.DELETE_ALL));
+
+  /// How often a step leaves the rhythm.
+  private final double disorder;
+
+  private int beat;
+  private Action last;
+  private Action rival;
+
+  /// Whether the rival comes between any two requests of the trapped work.
+  private boolean isSteady;
+
+  Generator(long seed, int steps) {
+    RandomGenerator random = new SplittableRandom(seed);
+    this.steps = steps;
+    this.dice = new Step.Dice(random, features(random));
+    this.disorder = List.of(0.15, 0.15, 0.3, 0.9).get(random.nextInt(4));
+    for (Action action : Action.values()) {
+      if (dice.features().contains(action.feature)) {
+        urn.addAll(Collections.nCopies(action.weight << random.nextInt(3), action));
+      }
+    }
+  }
+
+  private static Set<Feature> features(RandomGenerator random) {
+    Set<Feature> features = EnumSet.of(Feature.ALWAYS);
+    String given = System.getProperty("store.features");
+    double share = 0.08 + 0.2 * random.nextDouble();
+    for (Feature feature : Feature.values()) {
+      double chance =
+          switch (feature) {
+            case TRAPS -> 0.7;
+            case CUTS, EXPIRY, RULES, MULTIPART, COPIES -> 0.2 + share;
+            case SLOW_UPLOADS, VERSIONS, ERASURE -> 0.1 + share;
+            default -> share;
+          };
+      if (given == null
+          ? random.nextDouble() < chance
+          : List.of(given.split(",")).contains(Step.word(feature))) {
+        features.add(feature);
+      }
+    }
+    if (!Collections.disjoint(features, Set.of(Feature.LOCKS, Feature.RESTORE))) {
+      features.add(Feature.VERSIONS);
+    }
+    return features;
+  }
+
+  /// @param isHeld whether the trap holds some work, which then takes turns with other steps
+  Optional<Step> next(int taken, boolean isHeld) {
+    if (taken == 0) {
+      return Optional.of(new Step("site", dice));
+    }
+    Action action = taken > steps ? ending.poll() : isHeld ? besideTrap() : inRhythm();
+    last = action;
+    return Optional.ofNullable(action)
+        .map(
+            one ->
+                one == Action.GO_ON && isSteady
+                    ? Step.parse("go-on requests=0")
+                    : new Step(Step.word(one), dice));
+  }
+
+  private Action inRhythm() {
+    rival = null;
+    if (dice.random().nextDouble() < disorder) {
+      return any(urn);
+    }
+    Action.Role role = RHYTHM.get(beat++ % RHYTHM.size());
+    // Rare actions stay rare where their role has no others.
+    List<Action> fitting = urn.stream().filter(action -> action.role == role).toList();
+    return dice.random().nextInt(20) < fitting.size() ? any(fitting) : inRhythm();
+  }
+
+  /// A client mostly keeps doing the same while the trapped work goes on bit by bit.
+  private Action besideTrap() {
+    if (rival == null || dice.random().nextInt(isSteady ? 100 : 10) == 0) {
+      isSteady = dice.random().nextInt(3) == 0;
+      rival = any(urn.stream().filter(action -> action.role == Action.Role.CHANGE).toList());
+      return rival;
+    }
+    if (last != Action.GO_ON && (isSteady || dice.random().nextInt(10) < 7)) {
+      return Action.GO_ON;
+    }
+    return isSteady || dice.random().nextBoolean() ? rival : any(urn);
+  }
+
+  private Action any(List<Action> actions) {
+    return actions.get(dice.random().nextInt(actions.size()));
+  }
+}

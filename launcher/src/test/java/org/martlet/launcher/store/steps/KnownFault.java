@@ -1,0 +1,17 @@
+package org.martlet.launcher.store.steps;
+
+/// The only faults from which the steps keep away. Each goes when the product is mended.
+enum KnownFault {
+  /// Damage of the only replica looks as if nothing had been written.
+  LAST_COPY,
+  /// Disks that were all out of touch for `reclaim_age` are refused.
+  ALL_AWAY_FOR_A_WEEK,
+  /// A clock that is wrong by days deletes by age on a lone server.
+  WRONG_CLOCK,
+  /// A mirror does not always pass on which version is current.
+  MIRRORED_CHOICE;
+
+  boolean isOpen() {
+    return true;
+  }
+}

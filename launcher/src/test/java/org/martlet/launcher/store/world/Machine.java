@@ -1,0 +1,234 @@
+package org.martlet.launcher.store.world;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.martlet.common.config.ConfigRole;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.disk.FaultyDisk;
+import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Timeouts;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.CallEnvironment;
+import org.martlet.common.peer.DeviceCalls;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.Platform;
+import org.martlet.control.layout.Member;
+import org.martlet.control.machine.Disks;
+import org.martlet.control.machine.Home;
+import org.martlet.control.machine.Network.Https;
+import org.martlet.control.machine.Network.Ports;
+import org.martlet.control.status.ClusterStatus;
+import org.martlet.control.status.StorageNodes;
+import org.martlet.launcher.MachineServices;
+import org.martlet.launcher.role.Running;
+import org.martlet.launcher.serve.MachineService;
+import org.martlet.launcher.serve.Setup;
+
+/// A machine as `martlet serve` runs it, in this process, at a loopback address of its own.
+public final class Machine {
+  private static final int PORTS = 6;
+  private static final AtomicInteger NEXT_PORTS = new AtomicInteger();
+  private static final long DISK_BYTES = 1L << 40;
+
+  public final String host;
+  public final Home home;
+  public final List<Path> disks = new ArrayList<>();
+
+  private final World world;
+  private final MachineTiming timing;
+  private final FaultyDisk disk = new FaultyDisk(new RealDisk());
+  private final Ports ports;
+  private MachineService.Context process;
+
+  Machine(World world, String host, int diskCount) throws IOException {
+    this.world = world;
+    this.host = host;
+    this.timing = new MachineTiming(world.time);
+    this.home = new Home(world.root.resolve(host + "/home"));
+    for (int i = 1; i <= diskCount; i++) {
+      disks.add(Files.createDirectories(world.root.resolve(host + "/d" + i)));
+    }
+    this.ports = freePorts();
+    world.machines.add(this);
+  }
+
+  /// They lie below those that the system gives out.
+  private Ports freePorts() throws IOException {
+    while (true) {
+      int first = 27_000 + NEXT_PORTS.getAndIncrement() % 500 * PORTS;
+      try {
+        for (int port = first; port < first + PORTS; port++) {
+          new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+        }
+        return new Ports(first + 4, first + 5, first);
+      } catch (BindException taken) {
+        world.log.note("a port from " + first + " on is taken");
+      }
+    }
+  }
+
+  org.martlet.control.machine.Network addresses() {
+    return new org.martlet.control.machine.Network(host, host, ports, Https.OFF);
+  }
+
+  public Endpoint proxy() {
+    return addresses().proxy();
+  }
+
+  Member member() throws IOException {
+    return Setup.member(home, home.machine());
+  }
+
+  /// The settings are the shipped ones, but for waits in real time and for the size of volumes.
+  void configure() throws IOException {
+    home.edit(
+        ConfigRole.PROXY_SERVER,
+        toml ->
+            toml.set("listen", "drain_grace", "0 s")
+                .set("listen", "drain_timeout", "10 ms")
+                .set("tempauth", "token_life", "3650 d")
+                .set("client_api", "allow_account_management", true));
+    // The hash of a stored password takes seconds.
+    Files.writeString(
+        home.file(ConfigRole.PROXY_SERVER),
+        """
+        [[tempauth.user]]
+        account = "main"
+        user = "admin"
+        key = "%s"
+        groups = [".admin", ".reseller_admin"]
+        """
+            .formatted(Site.PASSWORD),
+        StandardOpenOption.APPEND);
+    home.edit(
+        ConfigRole.REPLICATOR, toml -> toml.set("replication", "percent_beside_clients", 100));
+    home.edit(
+        ConfigRole.OBJECT_SERVER,
+        toml ->
+            toml.set("server", "drain_grace", "0 s")
+                .set("server", "drain", "10 ms")
+                .set("outbox", "interval", "100 ms")
+                .set("store", "volume_limit", "128 KiB")
+                .set("store", "disk_kind", "ssd"));
+    home.edit(
+        ConfigRole.CONTAINER_SERVER,
+        toml ->
+            toml.set("server", "drain_grace", "0 s")
+                .set("server", "drain", "10 ms")
+                .set("reports", "interval", "100 ms"));
+    for (int i = 0; i < disks.size(); i++) {
+      fill(i, false);
+    }
+  }
+
+  /// Lets a disk seem too full for bodies, or nearly empty.
+  public void fill(int number, boolean isFull) {
+    disk.showSpace(
+        home.devices().resolve("d" + (number + 1)),
+        new DiskSpace(isFull ? DISK_BYTES / 200 : DISK_BYTES, DISK_BYTES));
+  }
+
+  public void start() throws IOException {
+    if (process == null) {
+      launch();
+      awaitReady();
+    }
+  }
+
+  void launch() throws IOException {
+    timing.loops.clear();
+    Running running = new Running();
+    try {
+      process =
+          MachineServices.server()
+              .startIn(
+                  home,
+                  new Platform(timing, disk, real -> world.network.from(host, real)),
+                  Logbook.PROCESS,
+                  running);
+    } catch (IOException | RuntimeException e) {
+      running.close();
+      throw e;
+    }
+  }
+
+  void awaitReady() {
+    world.await("the start of " + host, () -> process.runtime().readiness().whyNot().isEmpty());
+  }
+
+  public void stop() {
+    if (process != null) {
+      process.running().close();
+      process = null;
+      timing.loops.clear();
+    }
+  }
+
+  public boolean runs() {
+    return process != null;
+  }
+
+  public boolean isAway() {
+    return !runs() || world.network.isCut(host);
+  }
+
+  public List<Loop> loops() {
+    return timing.loops;
+  }
+
+  public void skew(Duration ahead) {
+    timing.skew = ahead;
+  }
+
+  /// Puts an empty disk in the place of one, while the machine is off.
+  public void replace(Path directory) throws IOException {
+    MoreFiles.deleteDirectoryContents(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    Disks.make(home, home.machine(), directory, DeviceIdentity.FORMAT_VERSION);
+    home.change(machine -> Disks.recognize(machine, disks));
+  }
+
+  public Cluster cluster() {
+    return process.cluster();
+  }
+
+  public NodeClient nodes() {
+    return NodeClient.over(process.runtime().client(), cluster(), Duration.ofSeconds(30));
+  }
+
+  /// What `martlet status` says on this machine.
+  public ClusterStatus status() {
+    return world.call(
+        "status",
+        () ->
+            new org.martlet.control.status.Survey(
+                    new StorageNodes(cluster(), Duration.ofSeconds(30), nodes()), timing)
+                .take());
+  }
+
+  DeviceCalls callsTo(RingDevice device) {
+    Duration patience = Duration.ofSeconds(30);
+    return new DeviceCalls(
+        new CallEnvironment(
+            process.runtime().client(),
+            cluster().signature(timing),
+            new Timeouts(patience, patience, patience),
+            Budget.unlimited()),
+        new Endpoint(device.ip(), device.port()),
+        device.device());
+  }
+}

@@ -1,0 +1,265 @@
+package org.martlet.launcher.store.world;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpClient;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.PeerKey;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
+import org.martlet.common.http.Timeouts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Stands between each process and the storage servers, and cuts, fails or parks its requests.
+public final class Network {
+  /// The sender of an operator's command.
+  public static final String OPERATOR = "operator";
+
+  private static final Pattern ROUTINE = Pattern.compile("roots|in-touch|stamps|hints|digests");
+  private static final Logger LOG = LoggerFactory.getLogger(Network.class);
+
+  private final Set<String> cut = ConcurrentHashMap.newKeySet();
+  private final Set<Relay> running = ConcurrentHashMap.newKeySet();
+  private final AtomicLong writes = new AtomicLong();
+  private final AtomicLong faults = new AtomicLong();
+  private volatile long lastActive = System.nanoTime();
+  private volatile Trap trap;
+  private volatile String dead = "";
+
+  public void cut(String host) {
+    cut.add(host);
+    running.stream()
+        .filter(relay -> !connects(relay.from, relay.to))
+        .forEach(relay -> relay.fail(HttpFault.Kind.CLOSED));
+  }
+
+  /// Does something while no request of a machine arrives, not even at its own servers.
+  public void whileDead(String host, Runnable action) {
+    dead = host;
+    try {
+      action.run();
+    } finally {
+      dead = "";
+    }
+  }
+
+  public void heal() {
+    cut.clear();
+  }
+
+  public boolean isCut(String host) {
+    return cut.contains(host);
+  }
+
+  private boolean connects(String from, Endpoint to) {
+    return !from.equals(dead)
+        && (from.equals(to.host()) || !(cut.contains(from) || cut.contains(to.host())));
+  }
+
+  public void set(Trap next) {
+    trap = next;
+  }
+
+  public Optional<Trap> trap() {
+    return Optional.ofNullable(trap);
+  }
+
+  public void removeTrap() {
+    Optional<Trap> last = trap();
+    trap = null;
+    last.ifPresent(one -> one.release(Integer.MAX_VALUE));
+  }
+
+  /// How many requests have failed or were delayed.
+  public long faults() {
+    return faults.get();
+  }
+
+  /// How many requests may have changed an object or a row.
+  public long writes() {
+    return writes.get();
+  }
+
+  /// Uploads do not count: they may wait for a client.
+  boolean isQuietFor(Duration time) {
+    return running.stream().allMatch(relay -> relay.isUpload)
+        && System.nanoTime() - lastActive >= time.toNanos();
+  }
+
+  HttpClient from(String host, HttpClient real) {
+    return new HttpClient() {
+      @Override
+      public Call send(Endpoint to, Request request, Timeouts timeouts) {
+        return new Relay(host, to, request, false).begin(() -> real.send(to, request, timeouts));
+      }
+
+      @Override
+      public Call exchange(Endpoint to, Request request, Timeouts timeouts, PeerKey key) {
+        return new Relay(host, to, request, false)
+            .begin(() -> real.exchange(to, request, timeouts, key));
+      }
+
+      @Override
+      public Upload open(Endpoint to, Request request, Timeouts timeouts) {
+        return new Relay(host, to, request, true).begin(() -> real.open(to, request, timeouts));
+      }
+
+      @Override
+      public boolean isConnected(Endpoint to) {
+        return connects(host, to) && real.isConnected(to);
+      }
+
+      @Override
+      public boolean isLocal(Endpoint to) {
+        return real.isLocal(to);
+      }
+
+      @Override
+      public void close() {
+        real.close();
+      }
+    };
+  }
+
+  /// One request as its sender sees it.
+  private final class Relay implements HttpClient.Upload {
+    private final String from;
+    private final Endpoint to;
+    private final Request request;
+    private final boolean isUpload;
+    private final CompletableFuture<HttpClient.Call> sent = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> consent = new CompletableFuture<>();
+    private final CompletableFuture<Response> response = new CompletableFuture<>();
+
+    Relay(String from, Endpoint to, Request request, boolean isUpload) {
+      this.from = from;
+      this.to = to;
+      this.request = request;
+      this.isUpload = isUpload;
+    }
+
+    Relay begin(Supplier<HttpClient.Call> real) {
+      Trap caught = trap().filter(one -> one.catches(from, request)).orElse(null);
+      switch (caught == null ? null : caught.kind) {
+        case null -> send(real, Runnable::run);
+        case STALL -> send(real, caught::hold);
+        case DELAY -> {
+          faults.incrementAndGet();
+          caught.hold(() -> send(real, Runnable::run));
+        }
+        case FAIL -> refuse();
+        case LOSE ->
+            send(
+                real,
+                answer -> {
+                  fail(HttpFault.Kind.CLOSED);
+                  answer.run();
+                });
+      }
+      return this;
+    }
+
+    private void refuse() {
+      request.body().close();
+      fail(HttpFault.Kind.CONNECT);
+    }
+
+    private void send(Supplier<HttpClient.Call> real, Executor wayBack) {
+      if (response.isDone() || !connects(from, to)) {
+        refuse();
+        return;
+      }
+      lastActive = System.nanoTime();
+      running.add(this);
+      if (!isRead() && !ROUTINE.matcher(request.target()).find()) {
+        writes.incrementAndGet();
+      }
+      HttpClient.Call call = real.get();
+      sent.complete(call);
+      if (isUpload) {
+        ((HttpClient.Upload) call)
+            .consent()
+            .whenComplete((given, fault) -> pass(consent, given, fault));
+      }
+      call.response()
+          .whenComplete(
+              (answer, fault) -> {
+                if (fault == null ? answer.status() >= 500 || answer.status() == 401 : !isRead()) {
+                  faults.incrementAndGet();
+                }
+                LOG.debug(
+                    "{} {} {}{}: {}",
+                    from,
+                    request.method(),
+                    to,
+                    request.target(),
+                    fault == null ? answer.status() : fault.toString());
+                wayBack.execute(
+                    () -> {
+                      lastActive = System.nanoTime();
+                      if (!pass(response, answer, fault) && answer != null) {
+                        answer.body().close();
+                      }
+                    });
+                running.remove(this);
+              });
+    }
+
+    private boolean isRead() {
+      return request.method().equals("GET") || request.method().equals("HEAD");
+    }
+
+    private static <T> boolean pass(CompletableFuture<T> future, T result, Throwable fault) {
+      return fault == null
+          ? future.complete(result)
+          : future.completeExceptionally(HttpFault.of(fault));
+    }
+
+    void fail(HttpFault.Kind kind) {
+      faults.incrementAndGet();
+      end(kind);
+    }
+
+    private void end(HttpFault.Kind kind) {
+      HttpFault fault = new HttpFault(kind, to + ": " + kind + " by the test's network");
+      consent.completeExceptionally(fault);
+      response.completeExceptionally(fault);
+      sent.thenAccept(HttpClient.Call::abort);
+    }
+
+    @Override
+    public void abort() {
+      end(HttpFault.Kind.ABORTED);
+    }
+
+    @Override
+    public CompletableFuture<Response> response() {
+      return response;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> consent() {
+      return consent;
+    }
+
+    @Override
+    public Headers continueHeaders() {
+      return sent.isDone() ? ((HttpClient.Upload) sent.join()).continueHeaders() : new Headers();
+    }
+
+    @Override
+    public void proceed() {
+      ((HttpClient.Upload) sent.join()).proceed();
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package org.martlet.launcher.store.world;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.martlet.common.budget.Priority;
+import org.martlet.common.http.Request;
+import org.martlet.common.protocol.BackendHeaders;
+
+/// Catches the requests of one piece of work, from its nth on.
+public final class Trap {
+  public enum Kind {
+    /// Requests arrive, and their answers wait: the sender stands still.
+    STALL,
+    /// Requests wait on their way.
+    DELAY,
+    /// Requests do not arrive, as if their sender had died.
+    FAIL,
+    /// Requests arrive, and their answers do not.
+    LOSE
+  }
+
+  /// Whose requests it catches.
+  public enum Sender {
+    CLIENT,
+    SERVICE,
+    REPAIR,
+    JOB,
+    COMMAND
+  }
+
+  private static final Pattern OF_CLIENT = Pattern.compile("tx\\p{XDigit}{8}[^,]*");
+
+  public final Kind kind;
+  public final Sender sender;
+  private final String host;
+  private final Deque<Runnable> held = new ArrayDeque<>();
+  private long free;
+  private long lastActive;
+  private String transaction;
+
+  /// @param free how many requests pass
+  public Trap(Kind kind, Sender sender, String host, int free) {
+    this.kind = kind;
+    this.sender = sender;
+    this.host = host;
+    this.free = free;
+  }
+
+  synchronized boolean catches(String from, Request request) {
+    if (!from.equals(host) || !isOfSender(request)) {
+      return false;
+    }
+    lastActive = System.nanoTime();
+    return free-- <= 0;
+  }
+
+  private boolean isOfSender(Request request) {
+    String id = request.headers().getOr(BackendHeaders.TRANSACTION, "");
+    Priority priority = Priority.of(request);
+    boolean isOfClient = OF_CLIENT.matcher(id).matches();
+    // An object server sends rows for many, and none while one batch is under way.
+    if (request.method().equals("UPDATE") && holds()) {
+      return false;
+    }
+    return switch (sender) {
+      case CLIENT -> {
+        transaction = transaction == null && isOfClient ? id : transaction;
+        yield id.equals(transaction);
+      }
+      case SERVICE -> priority == Priority.SERVICE || id.startsWith("txmirror-");
+      case REPAIR -> priority == Priority.REPAIR;
+      case JOB -> priority == Priority.CLIENT && !isOfClient && id.length() > 1;
+      case COMMAND -> true;
+    };
+  }
+
+  public boolean holds() {
+    return kind == Kind.STALL || kind == Kind.DELAY;
+  }
+
+  void hold(Runnable rest) {
+    synchronized (this) {
+      if (free <= 0) {
+        held.add(rest);
+        return;
+      }
+    }
+    rest.run();
+  }
+
+  public synchronized boolean isHolding() {
+    return !held.isEmpty();
+  }
+
+  /// Whether it holds something, and the work has sent nothing for a while.
+  synchronized boolean isStuckFor(Duration time) {
+    return isHolding() && System.nanoTime() - lastActive > time.toNanos();
+  }
+
+  /// Lets go of what it holds, and lets some more requests pass.
+  public void release(int more) {
+    List<Runnable> all;
+    synchronized (this) {
+      free = more;
+      all = List.copyOf(held);
+      held.clear();
+    }
+    all.forEach(Runnable::run);
+  }
+}
