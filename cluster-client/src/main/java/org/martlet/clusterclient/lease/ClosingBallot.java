@@ -19,6 +19,7 @@ import org.martlet.common.protocol.ListingAttributes;
 record ClosingBallot(Timestamp clock, String id) {
   private static final String MARK = ListingAttributes.CLOSING;
   private static final String VERDICT = MARK + "-Verdict";
+  private static final String AFTER = MARK + "-After";
   private static final String CLOSING = "closing";
 
   /// Sorts after [#CLOSING], so it replaces the mark of its own ballot.
@@ -44,6 +45,17 @@ record ClosingBallot(Timestamp clock, String id) {
   static Optional<Timestamp> proposalIn(Settings settings) {
     return Optional.of(ListingHead.parse(word(settings, VERDICT, 2)))
         .filter(deletion -> deletion.isAfter(ListingHead.of(settings).deleted()));
+  }
+
+  /// The entry that makes every deletion which finds it later than a change with this clock.
+  static Headers announcing(Timestamp change) {
+    return Headers.of(AFTER, change.internal());
+  }
+
+  /// The latest clock of a change that is stored, or may still arrive.
+  static Timestamp lastChangeIn(Settings settings) {
+    return Timestamp.max(
+        ListingHead.of(settings).put(), ListingHead.parse(word(settings, AFTER, 0)));
   }
 
   private static String word(Settings settings, String entry, int index) {

@@ -166,7 +166,7 @@ final class ContainerDeletion {
     Optional<Timestamp> deletion = ClosingBallot.proposalIn(seen);
     Rows rows = deletion.isPresent() ? Rows.UNKNOWN : rows(path, policies);
     if (rows == Rows.NONE) {
-      long after = Timestamp.max(ballot.clock(), ListingHead.of(seen).put()).ticks();
+      long after = Timestamp.max(ballot.clock(), ClosingBallot.lastChangeIn(seen)).ticks();
       Timestamp earliest = Timestamp.ofTicks(after + ROOM);
       Timestamp moment = Timestamp.max(deleter.clock().get(), earliest);
       deletion = Optional.of(FinalDeletion.at(moment, ballot.id().hashCode()));

@@ -190,9 +190,27 @@ public final class LeasedListings implements ListingServers {
     ListingHead head = ListingHead.of(known);
     Ask later = after(head.deleted(), ask);
     if (!isPut) {
-      return send(inPolicyOf(head, later));
+      return known.isConfirmed() ? post(later, head) : send(inPolicyOf(head, later));
     }
     return known.exists() ? putAgain(later, head) : create(later, head);
+  }
+
+  /// A clock after that of a deletion would undo it. So this announces its clock, and looks again.
+  /// A deleter marks, and then looks. So either the deletion gets a later clock, or this waits for
+  /// its verdict.
+  private Changed post(Ask ask, ListingHead before) throws InterruptedException {
+    Headers entry =
+        inPolicyOf(before, ask.as("POST", ClosingBallot.announcing(clockOf(ask)))).headers();
+    Changed announced = merged.store(ask.path(), entry, clockOf(ask));
+    Settings now = ofPrimaries(ask.path(), false, before.policy());
+    if (now.basis() == Settings.Basis.REFUSED) {
+      return new Changed(Response.empty(now.status()), Map.of());
+    }
+    if (now.isConfirmed()
+        && (!now.exists() || ListingHead.of(now).deleted().isAfter(before.deleted()))) {
+      return new Changed(Response.empty(404), Map.of());
+    }
+    return announced.result().isSuccess() ? send(inPolicyOf(before, ask)) : announced;
   }
 
   /// A PUT would create a blank container on a replica that has lost it. So a container that exists

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.clusterclient.backend.ListingServers.Ask;
@@ -356,5 +357,31 @@ class LeasedSettingsTest {
         };
     b.info();
     return later.get();
+  }
+
+  @Test
+  void aChangeWhoseClockIsAheadOutlivesNoDeletionThatOvertakesIt() throws Exception {
+    for (int steps = 1; steps < 12; steps++) {
+      AtomicInteger left = new AtomicInteger(steps);
+      AtomicInteger deletion = new AtomicInteger();
+      replicas.meanwhile =
+          () -> {
+            if (left.decrementAndGet() == 0) {
+              reach(y, z);
+              deletion.set(Failure.ifInterrupted(() -> b.delete(20)));
+              reach(x, y, z);
+            }
+          };
+      a.change("POST", steps * 9_000_000L, ACL, "ahead");
+      replicas.meanwhile = () -> {};
+      replicas.all.forEach(one -> replicas.all.forEach(one::replicateFrom));
+
+      assertThat(deletion).hasValue(left.get() > 0 ? 0 : 204);
+      if (left.get() <= 0) {
+        assertThat(proxy("c").info().exists()).as("deleted after %d steps", steps).isFalse();
+        assertThat(b.change("PUT", 30)).isEqualTo(201);
+        assertThat(proxy("d").info().header(ACL)).isNull();
+      }
+    }
   }
 }
