@@ -71,6 +71,7 @@ import org.martlet.storageservice.usage.OpenPartsCache;
 /// @param mover moves what is stored between policies
 /// @param copier copies records between policies
 /// @param foreign stores the versions of other stores
+/// @param racing takes back the writes to deleted containers
 /// @param coding keeps large bodies as fragments
 /// @param holds keeps the parts of uploads that requests use
 /// @param hedging decides when reads ask one more device
@@ -90,6 +91,7 @@ public record ObjectLayers(
     Mover mover,
     PolicyCopier copier,
     ForeignWrites foreign,
+    RacingWrites racing,
     Coding coding,
     PartHolds holds,
     Hedging hedging,
@@ -165,6 +167,7 @@ public record ObjectLayers(
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         new PolicyCopier(replicated, coded, coding, timestamps),
         new ForeignWrites(access, intake, store, writer, racing, locks),
+        racing,
         coding,
         holds,
         hedging,
@@ -203,6 +206,7 @@ public record ObjectLayers(
         mover,
         copier,
         foreign,
+        racing,
         coding,
         holds,
         hedging,

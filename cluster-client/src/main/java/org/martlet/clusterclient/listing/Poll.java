@@ -21,6 +21,7 @@ import org.martlet.clusterclient.backend.Members;
 import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.exchange.RowsProof;
 import org.martlet.common.http.Headers;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Standing;
 
 /// Asks the primaries of a listing: one for the page, and as few others as make a majority for
@@ -284,6 +285,9 @@ final class Poll implements AutoCloseable {
   }
 
   private void askForHead(BackendNode node, Headers headers) {
+    if (request.headers().contains(BackendHeaders.SHOW_DELETED)) {
+      headers.set(BackendHeaders.SHOW_DELETED, "true");
+    }
     send(node, false, BackendRequest.of("HEAD", request.path(), headers, request.transactionId()));
   }
 

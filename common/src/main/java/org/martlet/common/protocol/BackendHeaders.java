@@ -177,7 +177,7 @@ public final class BackendHeaders {
   /// `true`: shows an expired object as if it had not expired.
   public static final String OPEN_EXPIRED = "X-Backend-Open-Expired";
 
-  /// `true`: shows an account that is marked as deleted, with its remaining content.
+  /// `true`: shows a deleted account or container, with its remaining content.
   public static final String SHOW_DELETED = "X-Backend-Show-Deleted";
 
   /// `true` if a listing is so large that its rows should be compared by blocks.

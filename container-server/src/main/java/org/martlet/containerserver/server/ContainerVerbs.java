@@ -227,7 +227,8 @@ final class ContainerVerbs implements Verbs {
     ListingFormat format = call.format();
     ListingState state = containers(call).state(id);
     Headers headers =
-        Answers.withClocks(call.fields().get(BackendHeaders.CLOCKS_OF), state, existing(state));
+        Answers.withClocks(
+            call.fields().get(BackendHeaders.CLOCKS_OF), state, existing(call, state));
     if (!call.fields().isTrue(BackendHeaders.KNOWS_COPIES)) {
       headers.forEach(ContainerVerbs::mustSuitEarlierReleases);
     }
@@ -250,20 +251,20 @@ final class ContainerVerbs implements Verbs {
     ListingQuery query =
         call.query().listing(listingLimit, true, fields.allowsReservedNames(), policy);
     if ("shard".equalsIgnoreCase(fields.get(BackendHeaders.RECORD_TYPE))) {
-      return noShards(existing(containers(call).state(id)));
+      return noShards(existing(call, containers(call).state(id)));
     }
     if (call.query().get(KnownName.PARAMETER) != null) {
       return listings.of(
           containers(call).knownNames(id, query, call.query().get("versions") != null),
           ListingWriter.knownNames(),
-          state -> listed(state, policy),
+          state -> listed(call, state, policy),
           call);
     }
     if (call.query().get(RowClocks.PARAMETER) != null) {
       return listings.of(
           containers(call).allRows(id, query, call.query().versionMarker()),
           ListingWriter.rowClocks(),
-          state -> listed(state, policy),
+          state -> listed(call, state, policy),
           call);
     }
     boolean isForS3 = S3Rows.TYPE.equals(fields.get(BackendHeaders.ROW_FORM));
@@ -276,7 +277,7 @@ final class ContainerVerbs implements Verbs {
       return listings.of(
           containers(call).versions(id, query, call.query().versionMarker()),
           isForS3 ? ListingWriter.s3(foreign ? S3Views::withForeignId : S3Views::version) : inJson,
-          state -> listed(state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
+          state -> listed(call, state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
           call);
     }
     boolean links = !fields.isTrue(BackendHeaders.NO_VERSION_LINKS);
@@ -287,12 +288,12 @@ final class ContainerVerbs implements Verbs {
     return listings.of(
         containers(call).list(id, query),
         isForS3 ? ListingWriter.s3(S3Views::current) : forSwift,
-        state -> listed(state, policy),
+        state -> listed(call, state, policy),
         call);
   }
 
-  private static Headers listed(ListingState state, OptionalInt policy) {
-    Headers headers = existing(state);
+  private Headers listed(Call call, ListingState state, OptionalInt policy) {
+    Headers headers = existing(call, state);
     headers.set(BackendHeaders.RECORD_TYPE, "object");
     return headers.set(
         BackendHeaders.RECORD_POLICY_INDEX,
@@ -309,12 +310,15 @@ final class ContainerVerbs implements Verbs {
     return new Response(200, headers, Body.of("[]".getBytes(StandardCharsets.US_ASCII)));
   }
 
-  /// The headers of a container that exists.
+  /// The headers of a container that exists; on request, also of one that has only lost writes.
   ///
   /// @throws Refused 404 with the clocks, if it does not exist
-  private static Headers existing(ListingState state) {
+  private Headers existing(Call call, ListingState state) {
     @Nullable ListingInfo info = state.info();
-    if (info == null || !state.exists()) {
+    boolean isShown =
+        state.exists()
+            || (call.fields().isTrue(BackendHeaders.SHOW_DELETED) && !late.areHiddenIn(state));
+    if (info == null || !isShown) {
       throw Answers.notFound(clocks(info, state.totals()));
     }
     Headers headers = clocks(info, state.totals());

@@ -42,7 +42,7 @@ public record Listing(Headers facts, Body rows) {
     }
   }
 
-  List<RowClocks> clocks() {
+  public List<RowClocks> clocks() {
     if (!RowClocks.TYPE.equals(facts.get("Content-Type"))) {
       rows.close();
       throw new Failure(

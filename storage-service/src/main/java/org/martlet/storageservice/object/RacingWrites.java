@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
@@ -10,6 +11,7 @@ import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -51,7 +53,7 @@ public final class RacingWrites {
   Stored put(ObjectTarget target, ContainerInfo before, NewObject object, Content body)
       throws InterruptedException {
     Stored stored = store.put(target, guarded(target, before, object), body);
-    if (access.afterChange(target).keepsWriteTo(before)) {
+    if (keeps(access.afterChange(target), before)) {
       return stored;
     }
     if (stored.isVersion()) {
@@ -81,10 +83,21 @@ public final class RacingWrites {
   void confirm(ObjectTarget target, ContainerInfo before, Optional<VersionId> marker)
       throws InterruptedException {
     ContainerInfo now = access.afterChange(target);
-    if (marker.isPresent() && !now.keepsWriteTo(before)) {
+    if (marker.isPresent() && !keeps(now, before)) {
       remove(target, marker.get());
       throw new DeletedContainerFailure();
     }
+  }
+
+  /// If the container has also been created again, [LostWrites] may be removing the write.
+  private static boolean keeps(ContainerInfo now, ContainerInfo before) {
+    boolean stays = now.keepsWriteTo(before);
+    if (stays && now.life().isAfter(before.life()) && FinalDeletion.is(now.life())) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE,
+          "The bucket was deleted and created again during the write. Try again.");
+    }
+    return stays;
   }
 
   /// Looks also when the body has been read, before devices store it: a slow upload that has lost
@@ -100,6 +113,16 @@ public final class RacingWrites {
   }
 
   private void remove(ObjectTarget target, VersionId version) throws InterruptedException {
+    if (!removeUnlessLocked(target, version)) {
+      throw new Failure(
+          Failure.Kind.UNAVAILABLE,
+          "The bucket was deleted during the write, but Object Lock keeps the version.");
+    }
+  }
+
+  /// @return whether it is gone
+  @CanIgnoreReturnValue
+  boolean removeUnlessLocked(ObjectTarget target, VersionId version) throws InterruptedException {
     try {
       if (version.isLockable()) {
         locks.remove(target, version, true);
@@ -107,14 +130,18 @@ public final class RacingWrites {
         writer.deleteVersion(target, version);
       }
     } catch (Failure stays) {
+      if (stays.kind() == Failure.Kind.DENIED) {
+        return false;
+      }
       if (stays.kind() != Failure.Kind.MISSING) {
         throw Failure.unavailable("a write into a deleted container was not taken back", stays);
       }
     }
+    return true;
   }
 
   /// The tombstone follows the write so closely that it hides no other one.
-  private void bury(ObjectTarget target, Timestamp written) throws InterruptedException {
+  void bury(ObjectTarget target, Timestamp written) throws InterruptedException {
     DeviceCommand command =
         target.versioning() == Versioning.NEVER
             ? new Delete(Versioning.NEVER)

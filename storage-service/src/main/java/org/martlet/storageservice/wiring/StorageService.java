@@ -70,6 +70,7 @@ import org.martlet.storageservice.mirror.martlet.ReplicaStore;
 import org.martlet.storageservice.mirror.s3.S3Destination;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
+import org.martlet.storageservice.object.LostWrites;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.remote.Remotes;
@@ -191,10 +192,12 @@ public record StorageService(
                 openParts,
                 new CurrentUsage(listingServers, cluster.policies(), cluster.timing().ticker()));
     BucketNames names = names(config, cluster, layers, plain);
+    LostWrites lost = new LostWrites(cache, leased, layers.racing());
     Containers containers =
-        config.buckets().enabled()
-            ? plain.followedBy(List.of(names, new AbandonedUploads(layers.objects(), plain)))
-            : plain;
+        plain.followedBy(
+            config.buckets().enabled()
+                ? List.of(lost, names, new AbandonedUploads(layers.objects(), plain))
+                : List.of(lost));
     register(new ServiceMeters(process.meters()), limiter, storage, leased, majority, layers);
     Uploads uploads =
         Uploads.over(

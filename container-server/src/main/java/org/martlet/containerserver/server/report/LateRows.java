@@ -40,7 +40,7 @@ public final class LateRows {
   }
 
   /// Whether the container is deleted although it has rows that may have been acknowledged.
-  boolean areHiddenIn(ListingState state) {
+  public boolean areHiddenIn(ListingState state) {
     @Nullable ListingInfo info = state.info();
     if (info == null || state.exists() || state.totals().all().rows() == 0) {
       return false;
