@@ -73,7 +73,8 @@ public final class HttpListingRows implements ListingRows {
                         ListingSummary.decode(answer.body()),
                         Timestamp.parse(
                             answer.headers().getOr(BackendHeaders.DELETE_TIMESTAMP, "0")),
-                        "true".equals(answer.headers().get(BackendHeaders.ROW_BLOCKS)))));
+                        "true".equals(answer.headers().get(BackendHeaders.ROW_BLOCKS)),
+                        Past.of(answer.headers()))));
   }
 
   @Override

@@ -3,9 +3,11 @@ package org.martlet.common.exchange;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.replication.ListingPart;
 import org.martlet.common.replication.ListingSummary;
 import org.martlet.common.replication.RowBlocks;
@@ -21,7 +23,29 @@ public interface ListingRows {
   ///
   /// @param deleted when it was deleted; [Timestamp#ZERO] if it exists
   /// @param large whether the device offers to compare its rows by [#blocks]
-  record Summary(ListingSummary digests, Timestamp deleted, boolean large) {}
+  record Summary(ListingSummary digests, Timestamp deleted, boolean large, Past past) {}
+
+  /// How far a replica remembers. A server of an earlier release tells only zeros.
+  ///
+  /// @param created the earliest creation
+  /// @param put the latest PUT or POST
+  /// @param forgotten the latest clock of a container's rows that were reclaimed
+  record Past(Timestamp created, Timestamp put, Timestamp forgotten) {
+    private static final String FORGOTTEN = "X-Backend-Forgotten-Timestamp";
+
+    static Past of(Headers headers) {
+      return new Past(
+          Timestamp.parse(headers.getOr(BackendHeaders.STORED_TIMESTAMP, "0")),
+          Timestamp.parse(headers.getOr(BackendHeaders.PUT_TIMESTAMP, "0")),
+          Timestamp.parse(headers.getOr(FORGOTTEN, "0")));
+    }
+
+    public void write(Headers headers) {
+      headers.set(BackendHeaders.STORED_TIMESTAMP, created.internal());
+      headers.set(BackendHeaders.PUT_TIMESTAMP, put.internal());
+      headers.set(FORGOTTEN, forgotten.internal());
+    }
+  }
 
   /// The digests of the whole listing; empty if the device has none.
   ///

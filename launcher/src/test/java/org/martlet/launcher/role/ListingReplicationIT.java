@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.UpdateBatch;
@@ -27,6 +28,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.replicator.listing.ListingExchange;
+import org.martlet.replicator.listing.ListingReplica;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.plan.MissingRecords;
 import org.martlet.replicator.plan.PassStep;
@@ -48,6 +50,7 @@ class ListingReplicationIT {
   private static final int ROWS = Integer.getInteger("listings.rows", 20_000);
   private static final ObjectPath CONTAINER = ObjectPath.container("AUTH_test", "c");
   private static final ObjectHash HASH = ListingNode.HASHER.hash(CONTAINER);
+  private static final Timestamp LAPSED = Timestamp.parse("10");
   private static final String PATH = "/d1/0/AUTH_test/c";
 
   @TempDir private Path directory;
@@ -113,18 +116,22 @@ class ListingReplicationIT {
   }
 
   private Pass pass(int self) {
-    InstantSource clock = InstantSource.system();
     // Nothing is that old.
-    Timestamp before = Timestamp.ofTicks(10);
+    return pass(self, Timestamp.ofTicks(10), ring(), List.of());
+  }
+
+  private static Pass pass(int self, Timestamp before, Ring ring, List<Ring> previous) {
+    InstantSource clock = InstantSource.system();
     return new Pass(
-        ring(),
+        ring,
         new DeviceId(self),
         new Pass.Ages(before, before),
         hash -> false,
         new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d1", clock),
         new MissingRecords(false),
-        new FullPeers(ring(), new DeviceId(self), List.of(), Set.of()),
+        new FullPeers(
+            ring, new DeviceId(self), previous, Set.of(PeerHealth.label(ring.devices().get(self)))),
         () -> true);
   }
 
@@ -217,5 +224,75 @@ class ListingReplicationIT {
     long millis = (System.nanoTime() - began) / 1_000_000;
     LOG.info("one changed row among {} was brought over in {} ms", ROWS, millis);
     assertSame();
+  }
+
+  @Test
+  void aFormerPrimaryThatWasCutOffBringsNoForgottenRowBack() throws Exception {
+    deleteWithoutTheSecond();
+    update(second, List.of(row(3, 2 * LAPSED.ticks(), false)));
+    forgetOnTheFirst();
+
+    Handover handover = handOver(ring());
+
+    assertThat(first.send("GET", PATH, new byte[0]).body().lines())
+        .containsExactly("object-00000002", "object-00000003");
+    assertThat(handover.held()).isOne();
+    assertThat(head(second, "X-Container-Object-Count")).isEqualTo("3");
+  }
+
+  @Test
+  void aFormerPrimaryThatWasCutOffBringsNoForgottenContainerBack() throws Exception {
+    deleteWithoutTheSecond();
+    first.close();
+    first = new ListingNode(directory.resolve("without it"), ListingRings.EVERYWHERE);
+
+    Handover handover = handOver(ring());
+
+    assertThat(first.send("HEAD", PATH, new byte[0]).status()).isEqualTo(404);
+    assertThat(handover.held()).isOne();
+  }
+
+  @Test
+  void oldRowsThatAPrimaryKnowsHoldNoHandoverUp() throws Exception {
+    deleteWithoutTheSecond();
+    update(second, List.of(row(1, 2_000, true)));
+    forgetOnTheFirst();
+
+    assertThat(handOver(ring())).isEqualTo(new Handover(1, 0, 0));
+    assertThat(head(first, "X-Container-Object-Count")).isEqualTo("1");
+  }
+
+  @Test
+  void anOldContainerMovesIfNoPrimaryHasStayed() throws Exception {
+    create(second);
+    update(second, rows(1, 3));
+
+    assertThat(handOver(Ring.of(0, ring().devices(), new int[][] {{1}}, 1)))
+        .isEqualTo(new Handover(1, 0, 0));
+    assertThat(head(first, "X-Container-Object-Count")).isEqualTo("2");
+  }
+
+  private void deleteWithoutTheSecond() {
+    for (ListingNode node : List.of(first, second)) {
+      create(node);
+      update(node, rows(1, 3));
+    }
+    update(first, List.of(row(1, 2_000, true)));
+  }
+
+  private void forgetOnTheFirst() throws Exception {
+    var all = new ListingReplica.ReclaimFrom(new Leaf(0, 0).range(), "");
+    assertThat(first.replica().reclaim(all, LAPSED).rows()).isOne();
+  }
+
+  /// From the second to the first, which a new ring has made the only primary.
+  private Handover handOver(Ring previous) throws Exception {
+    secondIsPrimary = false;
+    Ring ring = Ring.of(0, ring().devices(), new int[][] {{0}}, 2);
+    PartitionId partition = ring.partition(HASH);
+    return new ListingExchange(second.replica(), peer -> first.replica())
+        .giveAway(
+            pass(1, LAPSED, ring, List.of(previous)),
+            new PassStep.GiveAway(partition, ring.primaries(partition)));
   }
 }

@@ -41,6 +41,8 @@ public final class ListingExchange implements SpaceExchange {
   /// A listing that has got rows during its handover is handed over again, which takes less time.
   private static final int HANDOVER_ATTEMPTS = 5;
 
+  private static final Handover HELD = new Handover(0, 0, 0, 1);
+
   private final ListingReplica local;
   private final RowReclaim rows;
   private final Function<RingDevice, ListingReplica> peers;
@@ -138,11 +140,15 @@ public final class ListingExchange implements SpaceExchange {
       if (ours.isEmpty()) {
         return new Handover(1, 0, 0);
       }
+      OfferedRows offer = OfferedRows.of(pass, local, listing, ours.get(), primaries, peers);
+      if (offer.isUnknown()) {
+        return primaries.stream().allMatch(pass::mayAsk) ? HELD : new Handover(0, 1, 1, 0);
+      }
       boolean all = true;
       boolean allThatAnswer = true;
       List<RingDevice> full = new ArrayList<>();
       for (RingDevice primary : primaries) {
-        RowExchange.Outcome outcome = bring(pass, primary, listing);
+        RowExchange.Outcome outcome = bring(pass, offer, primary, listing);
         if (outcome == RowExchange.Outcome.PEER_FULL) {
           full.add(primary);
         } else if (outcome != RowExchange.Outcome.SAME) {
@@ -152,6 +158,9 @@ public final class ListingExchange implements SpaceExchange {
       }
       if (!all) {
         return new Handover(0, 1, allThatAnswer && full.isEmpty() ? 1 : 0, 0);
+      }
+      if (offer.holdsRows()) {
+        return HELD;
       }
       if (!full.isEmpty()) {
         boolean mayWait = pass.full().mayWait(listing, full);
@@ -172,15 +181,15 @@ public final class ListingExchange implements SpaceExchange {
   }
 
   /// @return `SAME` if the primary has all of it
-  private RowExchange.Outcome bring(Pass pass, RingDevice primary, ObjectHash listing)
-      throws LocalFault {
+  private RowExchange.Outcome bring(
+      Pass pass, OfferedRows offer, RingDevice primary, ObjectHash listing) throws LocalFault {
     if (!pass.mayAsk(primary)) {
       return RowExchange.Outcome.NOT_YET;
     }
     ListingReplica there = peer(primary);
     try {
       RowExchange.Outcome outcome =
-          new RowExchange(terms(pass), local, there, listing).thereOnly(RowSpan.ALL);
+          new RowExchange(terms(pass), offer, there, listing).thereOnly(RowSpan.ALL);
       if (outcome == RowExchange.Outcome.NOT_PRIMARY) {
         pass.progress().ringsDiffer(primary);
       }

@@ -144,8 +144,10 @@ final class DevicePass {
     settleIf(needsCopies && !lacksCopies);
     if (reclaim) {
       report.phase(Phase.RECLAIMING, 0);
-      report.reclaimed(reclaimable.finish(cleanAmong(held)));
-      reclaimable.finishAlone(cleanButForLost(held));
+      // A former primary still votes, and has not been compared.
+      Set<PartitionId> resting = Sets.filter(held, partition -> !pass.full().isMoving(partition));
+      report.reclaimed(reclaimable.finish(cleanAmong(resting)));
+      reclaimable.finishAlone(cleanButForLost(resting));
     }
     boolean ended = pass.isCurrent().getAsBoolean();
     if (ended && pass.isInRing() && routine.owesNote()) {
@@ -335,6 +337,12 @@ final class DevicePass {
     SortedMap<PartitionId, Digest> ours = new TreeMap<>();
     shared.forEach(partition -> ours.put(partition, known.getOrDefault(partition, Digest.ZERO)));
     Map<PartitionId, Digest> theirs = exchange.peer(peer).differing(pass.ring().partPower(), ours);
+    if (!theirs.isEmpty() && hasNewerRing(peer)) {
+      ringsDiffer(peer);
+      lacksCopies = true;
+      report.partitionsDone(shared.size());
+      return;
+    }
     List<PartitionId> ordered =
         theirs.isEmpty() ? shared : Refill.mostEndangeredFirst(pass, peer, shared);
     List<PartitionId> empty =
@@ -356,6 +364,12 @@ final class DevicePass {
       }
       report.partitionsDone(1);
     }
+  }
+
+  /// Then the local device may have ceased to be a primary while it was cut off. What the peer
+  /// lacks may have been deleted and forgotten since.
+  private boolean hasNewerRing(RingDevice peer) throws ReplicaFault {
+    return exchange.peer(peer).ringVersion(pass.progress().space()) > pass.ring().version();
   }
 
   /// Of a partition that is empty here, nothing can be sent.

@@ -2,6 +2,7 @@ package org.martlet.replicator.run;
 
 import com.google.common.collect.Streams;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,8 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.replicator.plan.Leaf;
 
 /// The devices that had no room during one pass, and what may be left undone because of them. A
 /// full device may stay so for weeks, and a change of the ring, its cure, cannot wait for that.
@@ -79,6 +82,23 @@ public final class FullPeers {
             .allMatch(
                 former ->
                     holders > 0 && former.containsAll(labels) && former.size() <= primaries + 1);
+  }
+
+  /// Whether a new ring has replaced the local device together with all other primaries.
+  public boolean haveAllLeft(ObjectHash hash) {
+    return previous.stream()
+        .map(before -> primariesOf(before, hash))
+        .anyMatch(
+            former ->
+                !Collections.disjoint(former, selfLabels)
+                    && Collections.disjoint(former, primariesOf(ring, hash)));
+  }
+
+  /// Whether a former primary may still have data of a partition.
+  boolean isMoving(PartitionId partition) {
+    ObjectHash hash = Leaf.of(partition, ring.partPower()).range().first();
+    return previous.stream()
+        .anyMatch(before -> !primariesOf(ring, hash).containsAll(primariesOf(before, hash)));
   }
 
   private static Set<String> primariesOf(Ring ring, ObjectHash hash) {

@@ -32,4 +32,9 @@ public interface Replica {
   /// @param whole whether the device has everything that all other primaries had
   /// @return whether the device knows that it had everything once, and has lost nothing since
   boolean inTouch(boolean whole) throws ReplicaFault;
+
+  /// The version of the ring that the device's server has; negative if it does not tell.
+  default long ringVersion(Space space) throws ReplicaFault {
+    return -1;
+  }
 }

@@ -284,7 +284,8 @@ public final class FakeListings implements ListingReplica {
         new Summary(
             new ListingSummary(digest(found), hash("state", found.state.encode()), List.of(leaves)),
             Timestamp.ofTicks(deleted ? found.state.deleted() : 0),
-            cut >= 0));
+            cut >= 0,
+            new Past(Timestamp.ZERO, Timestamp.ZERO, Timestamp.ZERO)));
   }
 
   @Override

@@ -32,6 +32,8 @@ class LostPrimaryTest {
   private final Set<DeviceId> silent = new HashSet<>();
   private final Set<PartitionId> clean = new HashSet<>();
   private final Set<PartitionId> alone = new HashSet<>();
+  private List<Ring> previous = List.of();
+  private long ringOfPeers = RING.version();
   private Instant now = Instant.ofEpochSecond(1_700_000_000);
   private final PeerHealth health = new PeerHealth(() -> now, Duration.ofHours(1));
 
@@ -55,7 +57,7 @@ class LostPrimaryTest {
             health,
             new Progress(Space.CONTAINERS, "d0", () -> now),
             new MissingRecords(false),
-            new FullPeers(RING, new DeviceId(0), List.of(), Set.of()),
+            new FullPeers(RING, new DeviceId(0), previous, Set.of()),
             () -> true);
     clean.clear();
     alone.clear();
@@ -98,6 +100,28 @@ class LostPrimaryTest {
     pass();
     assertThat(clean).hasSize(2);
     assertThat(alone).isEmpty();
+  }
+
+  @Test
+  void nothingIsForgottenThatAFormerPrimaryMayStillBring() throws Exception {
+    silent.clear();
+    List<RingDevice> four = List.of(device(0), device(1), device(2), device(3));
+    previous = List.of(Ring.of(1, four, new int[][] {{0, 0}, {1, 1}, {2, 3}}, 0));
+
+    pass();
+
+    assertThat(clean).containsExactly(new PartitionId(0));
+  }
+
+  /// The peers differ, and fail the test if the pass goes on to compare with them.
+  @Test
+  void aDeviceThatHasMissedARingSendsNothingAsAPrimary() throws Exception {
+    silent.clear();
+    ringOfPeers++;
+
+    pass();
+
+    assertThat(clean).isEmpty();
   }
 
   /// Every device has the same, or does not answer.
@@ -165,7 +189,12 @@ class LostPrimaryTest {
     public SortedMap<PartitionId, Digest> differing(
         int partPower, SortedMap<PartitionId, Digest> ours) throws ReplicaFault {
       answer();
-      return new TreeMap<>();
+      return ringOfPeers > RING.version() ? ours : new TreeMap<>();
+    }
+
+    @Override
+    public long ringVersion(Space space) {
+      return ringOfPeers;
     }
 
     @Override

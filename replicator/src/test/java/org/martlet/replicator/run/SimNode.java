@@ -113,7 +113,7 @@ final class SimNode {
             Space.objects(0),
             name,
             this::ring,
-            () -> previous == null ? List.of() : List.of(previous),
+            this::previousRings,
             ringDevice -> ringDevice.id().equals(device.id),
             exchange,
             () -> horizon.orElseGet(() -> new Horizon(now(), Optional.empty())));
@@ -173,5 +173,14 @@ final class SimNode {
   void crash() {
     up = false;
     life++;
+  }
+
+  /// As a storage process, it forgets the previous ring when its own data has settled.
+  private List<Ring> previousRings() {
+    if (previous != null
+        && replicator.status().isSettled(Space.objects(0), device.ring.version())) {
+      previous = null;
+    }
+    return previous == null ? List.of() : List.of(previous);
   }
 }

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.exchange.ListingRows.Past;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueReader;
@@ -151,7 +152,7 @@ public final class ListingReplicas {
   ///
   /// @param deleted when it was deleted; [Timestamp#ZERO] if it exists
   /// @param large whether to compare its rows by [#blocks] first
-  public record Head(ListingSummary summary, Timestamp deleted, boolean large) {}
+  public record Head(ListingSummary summary, Timestamp deleted, boolean large, Past past) {}
 
   /// A listing's digests; empty if it is not here.
   ///
@@ -190,7 +191,11 @@ public final class ListingReplicas {
             hasher().info(id, info.encode()),
             new ListingDigests(snapshot).nameLeaves(id));
     return Optional.of(
-        new Head(summary, info.isDeleted(state.totals()) ? info.deleted() : Timestamp.ZERO, large));
+        new Head(
+            summary,
+            info.isDeleted(state.totals()) ? info.deleted() : Timestamp.ZERO,
+            large,
+            new Past(info.created(), info.put(), info.forgotten().newest())));
   }
 
   /// Live and deleted rows in the form for comparisons; empty if the listing is not here.

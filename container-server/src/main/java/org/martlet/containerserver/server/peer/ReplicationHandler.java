@@ -224,6 +224,7 @@ public final class ReplicationHandler {
       headers.set(BackendHeaders.DELETE_TIMESTAMP, head.get().deleted().internal());
     }
     headers.set(BackendHeaders.ROW_BLOCKS, "" + head.get().large());
+    head.get().past().write(headers);
     return PeerAnswers.binary(headers, head.get().summary().encode(), memory);
   }
 

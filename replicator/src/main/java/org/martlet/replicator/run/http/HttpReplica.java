@@ -5,21 +5,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.replication.DigestTable;
 import org.martlet.replicator.plan.DigestSet;
 import org.martlet.replicator.plan.Leaf;
 import org.martlet.replicator.run.LeafDigests;
 import org.martlet.replicator.run.Replica;
+import org.martlet.replicator.run.Space;
 
 /// The upper levels of the comparison over HTTP. They are the same in all spaces.
 ///
 /// - Source: docs/internals/protocol/replication.md.
 public class HttpReplica implements Replica {
+  private static final int MAX_REPORT = 8 << 20;
   private static final String ROOTS = "/replication/roots";
   private static final String IN_TOUCH = "/replication/in-touch";
 
@@ -152,6 +157,20 @@ public class HttpReplica implements Replica {
         new byte[0],
         0,
         answer -> answer.headers().getOr(BackendHeaders.KNOWS_ALL, "").equals("true"));
+  }
+
+  @Override
+  public long ringVersion(Space space) throws ReplicaFault {
+    Response report =
+        calls.send(0, Request.withoutBody("GET", ReplicationReport.ONLY_RINGS, new Headers()));
+    if (!report.isSuccess()) {
+      report.body().close();
+      return -1;
+    }
+    return calls.decoded(
+        report,
+        MAX_REPORT,
+        answer -> answer.json(ReplicationReport.class).ring(space.ring().toString()).version());
   }
 
   private static int number(Headers headers, String name) {
