@@ -141,16 +141,27 @@ class ContainersTest {
   }
 
   @Test
-  void aRemovedEntryIsKeptForItsClockUntilTheReclaimAge() throws Exception {
+  void aRemovedEntryIsKeptForItsClockUntilTheReclaimAgeAndTheNewestOnesForGood() throws Exception {
     long eightDays = Duration.ofDays(8).toSeconds() * Timestamp.TICKS_PER_SECOND;
     put(-eightDays);
-    set(1 - eightDays, "x-container-meta-a", "1");
-    set(2, "x-container-meta-b", "1");
-    set(3, "x-container-meta-b", "");
-    assertThat(set(1, "x-container-meta-b", "late").metadata().get("x-container-meta-b").value())
+    set(2 - eightDays, "x-container-read", "");
+    set(2 - eightDays, "x-container-meta-a", "");
+    assertThat(
+            set(1 - eightDays, "x-container-meta-a", "late")
+                .metadata()
+                .get("x-container-meta-a")
+                .value())
         .isEmpty();
-    assertThat(set(2 - eightDays, "x-container-meta-a", "").metadata())
-        .containsOnlyKeys("x-container-meta-b");
+
+    TreeMap<String, String> young = new TreeMap<>();
+    for (int i = 0; i < 200; i++) {
+      young.put("x-container-meta-" + i, "");
+    }
+    await(containers.post(ID, new MetadataUpdate(at(2), young), true));
+
+    var kept = set(1 - eightDays, "x-container-read", ".r:*").metadata();
+    assertThat(kept).hasSize(201).doesNotContainKey("x-container-meta-a");
+    assertThat(kept.get("x-container-read").value()).isEmpty();
   }
 
   @Test

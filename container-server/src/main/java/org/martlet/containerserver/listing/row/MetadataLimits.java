@@ -15,7 +15,8 @@ import org.martlet.common.model.Timestamp;
 /// Removed entries stay with their clocks, so that a replica that missed the removal learns of it.
 /// They stay for the reclaim age. But if there is more than ten times as much as the limits allow,
 /// only the newest ones stay. So clients cannot make the record grow by removing names, and are
-/// never locked out.
+/// never locked out. A replica can be cut off for any time, and must not bring a bucket policy or a
+/// lifecycle rule back. So the newest ones stay for good.
 ///
 /// @param maxCount entries
 /// @param maxBytes names, without their common prefix, and values
@@ -25,6 +26,10 @@ public record MetadataLimits(int maxCount, int maxBytes, Duration reclaimAge) {
   public static final MetadataLimits DEFAULT = new MetadataLimits(90, 4096, Duration.ofDays(7));
 
   private static final int REMOVED_TO_LIVE = 10;
+
+  /// So many removed entries stay at any age, of user metadata and of other entries each.
+  private static final int AGELESS = 100;
+
   private static final String ACCOUNT = "x-account-meta-";
   private static final String CONTAINER = "x-container-meta-";
 
@@ -72,6 +77,7 @@ public record MetadataLimits(int maxCount, int maxBytes, Duration reclaimAge) {
     }
     Instant reclaimed = now.toInstant().minus(reclaimAge);
     SortedMap<String, MetadataValue> kept = new TreeMap<>(metadata);
+    long others = 0;
     long count = 0;
     long bytes = 0;
     for (Map.Entry<String, MetadataValue> entry : removed) {
@@ -80,10 +86,14 @@ public record MetadataLimits(int maxCount, int maxBytes, Duration reclaimAge) {
       if (prefix > 0) {
         count++;
         bytes += name.length() - prefix;
+      } else {
+        others++;
       }
       boolean tooMuch =
           count > (long) REMOVED_TO_LIVE * maxCount || bytes > (long) REMOVED_TO_LIVE * maxBytes;
-      boolean tooOld = entry.getValue().clock().toInstant().isBefore(reclaimed);
+      boolean tooOld =
+          (prefix > 0 ? count : others) > AGELESS
+              && entry.getValue().clock().toInstant().isBefore(reclaimed);
       if (tooOld || (prefix > 0 && tooMuch)) {
         kept.remove(name);
       }
