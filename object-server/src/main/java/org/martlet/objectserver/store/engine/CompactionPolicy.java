@@ -1,8 +1,10 @@
 package org.martlet.objectserver.store.engine;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.SortedMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
@@ -18,6 +20,9 @@ import java.util.function.IntToLongFunction;
 final class CompactionPolicy {
   /// If there is little space, up to nine written bytes for each free one are still worth it.
   private static final double SHARE_WHEN_SHORT = 0.1;
+
+  /// Each try looks at all earlier volumes.
+  private static final int RUNS_TRIED = 16;
 
   private static final Comparator<Candidate> MOST_GARBAGE_FIRST =
       Comparator.comparingDouble(Candidate::garbage).reversed().thenComparingInt(Candidate::volume);
@@ -63,6 +68,43 @@ final class CompactionPolicy {
         .min(MOST_GARBAGE_FIRST)
         .map(candidate -> OptionalInt.of(candidate.volume()))
         .orElseGet(OptionalInt::empty);
+  }
+
+  /// Tells what a rewrite of all volumes from one on would have to copy.
+  interface Needs {
+    /// The live bytes of a volume, and its gone records that wait for volumes before the first.
+    long bytes(int volume, int first);
+  }
+
+  /// Neighbouring volumes that are worth rewriting only together, oldest first; or none.
+  ///
+  /// A volume that never changes keeps the gone records of all keys that were there in its time.
+  /// These become garbage if it is rewritten, too. The same share decides, so this costs no more
+  /// for each free byte than any rewrite.
+  List<Integer> chooseTogether(SortedMap<Integer, Long> sealed, Needs needs) {
+    return sealed.reversed().entrySet().stream()
+        .filter(v -> isWorthIt(v.getValue(), needs.bytes(v.getKey(), 0)))
+        .limit(RUNS_TRIED)
+        .map(v -> runUpTo(v.getKey(), sealed, needs))
+        .filter(
+            run ->
+                isWorthIt(
+                    run.stream().mapToLong(volume -> sealed.getOrDefault(volume, 0L)).sum(),
+                    run.stream().mapToLong(volume -> needs.bytes(volume, run.getFirst())).sum()))
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /// From the oldest volume that the gone records of the last one wait for.
+  private static List<Integer> runUpTo(int last, SortedMap<Integer, Long> sealed, Needs needs) {
+    long live = needs.bytes(last, 0);
+    return sealed.headMap(last + 1).keySet().stream()
+        .dropWhile(volume -> volume < last && needs.bytes(last, volume + 1) <= live)
+        .toList();
+  }
+
+  private boolean isWorthIt(long size, long needed) {
+    return size - needed >= share * size;
   }
 
   /// @param garbage the share of garbage; all of it if the volume has no live data

@@ -92,6 +92,7 @@ final class Compactor {
         compact(volume.getAsInt());
         volume = choose(tried, last);
       }
+      releaseGoneRecords(last);
     } catch (KeyValueFault e) {
       parts.health().offline("reading the index failed", e);
     } catch (RuntimeException | Error e) {
@@ -99,6 +100,20 @@ final class Compactor {
       throw e;
     } finally {
       progress(0, 0);
+    }
+  }
+
+  /// The first rewrites of a run may free nothing. So a run needs room, and none begins while a
+  /// volume cannot be rewritten: each pass would copy the others in vain.
+  private void releaseGoneRecords(int last) throws KeyValueFault {
+    if (!failed.isEmpty() || isSpaceShort() || loop.isStopped() || parts.health().isOver()) {
+      return;
+    }
+    for (int volume :
+        policy.chooseTogether(parts.volumes().sealed().headMap(last + 1), this::neededBytes)) {
+      if (!force(volume)) {
+        return;
+      }
     }
   }
 
@@ -150,8 +165,13 @@ final class Compactor {
   /// Live bytes. This includes gone records while an older volume remains that may have the records
   /// whose return they prevent.
   private long neededBytes(int volume) {
+    return neededBytes(volume, volume);
+  }
+
+  /// The same if all volumes from the first on are rewritten before it.
+  private long neededBytes(int volume, int first) {
     return index.liveBytes(volume)
-        + index.goneBytes(volume, from -> parts.volumes().oldest(from, volume).isPresent());
+        + index.goneBytes(volume, from -> parts.volumes().oldest(from, first).isPresent());
   }
 
   private void compact(int volume) throws KeyValueFault {

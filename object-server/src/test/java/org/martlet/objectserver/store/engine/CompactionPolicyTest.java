@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -119,5 +120,17 @@ class CompactionPolicyTest {
   void refusesAShareThatIsNone() {
     assertThatThrownBy(() -> new CompactionPolicy(0)).hasMessageContaining("0..1: 0.0");
     assertThatThrownBy(() -> new CompactionPolicy(1.5)).hasMessageContaining("0..1: 1.5");
+  }
+
+  @Test
+  void quietVolumesAreRewrittenOnlyForAsManyBytesOfGoneRecords() {
+    CompactionPolicy half = new CompactionPolicy(0.5);
+    // The gone records of 4 wait for 2 and 3.
+    CompactionPolicy.Needs needs = (volume, first) -> volume < 4 || first > 2 ? 100 : 0;
+    var sizes = new TreeMap<>(Map.of(1, 100L, 2, 100L, 3, 100L, 4, 199L));
+    assertThat(half.chooseTogether(sizes, needs)).isEmpty();
+
+    sizes.put(4, 200L);
+    assertThat(half.chooseTogether(sizes, needs)).containsExactly(2, 3, 4);
   }
 }

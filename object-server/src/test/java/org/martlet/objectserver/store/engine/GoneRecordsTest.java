@@ -47,4 +47,26 @@ class GoneRecordsTest {
     assertThat(store.submit(Samples.put(n, 10, new byte[2000])).join())
         .isInstanceOf(MutationOutcome.Stored.class);
   }
+
+  @Test
+  void aQuietVolumeDoesNotKeepThoseOfAllObjectsThatWereThereInItsTime() throws IOException {
+    int many = 1500;
+    int quiet = 12;
+    try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
+      IntStream.range(0, many).forEach(n -> store.submit(Samples.put(n, 10, new byte[1])).join());
+      IntStream.range(many, many + quiet).forEach(n -> put(store, n));
+      for (int n = 0; n < many; n++) {
+        CompactionTest.forget(store, n);
+      }
+
+      store.compact();
+      store.compact();
+
+      Checks.isConsistent(store);
+      assertThat(store.volumes().goneBytes() / GONE_BYTES).isLessThan(many / 5);
+    }
+    try (LogDeviceStore store = machine.withoutIndex().open(Machine.smallConfig())) {
+      assertThat(Everything.of(store).size()).as("objects after a rebuild").isEqualTo(quiet);
+    }
+  }
 }
