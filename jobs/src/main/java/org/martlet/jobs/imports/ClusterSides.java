@@ -1,5 +1,6 @@
 package org.martlet.jobs.imports;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,5 +107,10 @@ record ClusterSides(StorageService service) implements Sides {
   public Comparison compare(ObjectPath bucket, Source source, ListedVersion version, Depth depth)
       throws SourceFault, InterruptedException {
     return service.copies().into(caller(), bucket, source).compare(version, depth);
+  }
+
+  @Override
+  public void removeAbandonedPins(Instant now) throws InterruptedException {
+    service.copies().pins().owners().removeAbandoned(now);
   }
 }

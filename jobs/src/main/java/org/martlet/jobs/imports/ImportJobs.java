@@ -122,6 +122,8 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
   ///
   /// @param share of the transfers that clients leave now: over 0, at most 1
   public void resume(DoubleSupplier share) {
+    LoopTimer days = clock.timer("pin-remover");
+    threads.execute(() -> removePinsDaily(days));
     threads.execute(
         () -> {
           try {
@@ -133,6 +135,19 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
             Thread.currentThread().interrupt();
           }
         });
+  }
+
+  private void removePinsDaily(LoopTimer days) {
+    for (Duration pause = Duration.ofHours(1); !threads.isShutdown(); pause = Duration.ofDays(1)) {
+      try {
+        days.await(pause);
+        sides.removeAbandonedPins(clock.instant());
+      } catch (InterruptedException closed) {
+        return;
+      } catch (RuntimeException e) {
+        LOG.info("the pins of deleted buckets stay for another day: {}", e.toString());
+      }
+    }
   }
 
   private void wake() {

@@ -1,5 +1,6 @@
 package org.martlet.jobs.imports;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
@@ -45,4 +46,7 @@ interface Sides {
 
   Comparison compare(ObjectPath bucket, Source source, ListedVersion version, Depth depth)
       throws SourceFault, InterruptedException;
+
+  /// Removes the pins of buckets that are gone.
+  void removeAbandonedPins(Instant now) throws InterruptedException;
 }

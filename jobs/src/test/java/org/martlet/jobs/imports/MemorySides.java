@@ -1,5 +1,6 @@
 package org.martlet.jobs.imports;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -155,4 +156,7 @@ final class MemorySides implements Sides {
             && stored.get(bucket).getOrDefault(version.name(), List.of()).contains(version);
     return new Comparison(isHere ? Comparison.Kind.EQUAL : Comparison.Kind.MISSING, "");
   }
+
+  @Override
+  public void removeAbandonedPins(Instant now) {}
 }

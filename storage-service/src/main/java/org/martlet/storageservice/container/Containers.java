@@ -119,7 +119,7 @@ public final class Containers {
   }
 
   /// The facts about a container that a majority confirms, whatever its storage policy allows.
-  ContainerInfo confirmed(ObjectPath container) throws InterruptedException {
+  public ContainerInfo confirmed(ObjectPath container) throws InterruptedException {
     Settings found = servers.settings(container, false);
     if (!found.isConfirmed()) {
       throw Failure.unavailable("no majority confirms the container's settings");

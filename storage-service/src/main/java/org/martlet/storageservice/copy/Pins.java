@@ -10,16 +10,21 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 
 /// The clocks of those imported versions whose date and id alone do not tell them, and of all that
-/// mirrors bring. The first pin of a version stays for good.
+/// mirrors bring. The first pin of a version stays as long as its bucket: see [PinOwners].
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Imports".
 /// - Threads: any; blocks.
-public record Pins(SmallObjects objects) {
+public record Pins(SmallObjects objects, PinOwners owners) {
   public static final String ACCOUNT = ".imports";
   public static final String CONTAINER = "clocks";
+
+  public static Pins in(SmallObjects objects, Containers containers) {
+    return new Pins(objects, new PinOwners(objects, containers));
+  }
 
   Optional<Timestamp> find(ObjectPath path, BucketImport of, String id)
       throws InterruptedException {
@@ -29,7 +34,7 @@ public record Pins(SmallObjects objects) {
   /// @return this clock, or that of a quicker rival
   Timestamp add(ObjectPath path, BucketImport of, String id, Timestamp clock)
       throws InterruptedException {
-    return create(name(path, of, id), clock);
+    return create(path, name(path, of, id), clock);
   }
 
   Optional<Timestamp> findMirrored(ObjectPath path, ContainerInfo bucket, String id)
@@ -40,14 +45,16 @@ public record Pins(SmallObjects objects) {
   /// See [#add].
   public Timestamp addMirrored(ObjectPath path, ContainerInfo bucket, String id, Timestamp clock)
       throws InterruptedException {
-    return create(mirrored(path, bucket, id), clock);
+    return create(path, mirrored(path, bucket, id), clock);
   }
 
   private Optional<Timestamp> read(String name) throws InterruptedException {
     return objects.readLasting(name).map(text -> Timestamp.parse(new String(text, UTF_8)));
   }
 
-  private Timestamp create(String name, Timestamp clock) throws InterruptedException {
+  private Timestamp create(ObjectPath path, String name, Timestamp clock)
+      throws InterruptedException {
+    owners.add(name.substring(0, name.indexOf('/')), path);
     return objects.replace(
             name, Optional.empty(), clock.internal().getBytes(UTF_8), Optional.empty())
         ? clock

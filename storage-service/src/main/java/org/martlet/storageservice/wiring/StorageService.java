@@ -215,7 +215,7 @@ public record StorageService(
             layers.objects(),
             layers.stored(),
             uploads,
-            new Pins(own.in(Pins.ACCOUNT, Pins.CONTAINER)),
+            Pins.in(own.in(Pins.ACCOUNT, Pins.CONTAINER), containers),
             own.clock());
     Attachments attachments =
         new Attachments(
