@@ -85,6 +85,19 @@ public final class ExclusiveWrites {
               .allMatch(before -> before != null && oldest.isAfter(before));
     }
 
+    /// Whether the present primaries among the answers are too few by themselves.
+    public boolean needsFormerPrimaries() {
+      if (!promises.placement.isMoving()) {
+        return false;
+      }
+      Electorate electorate = promises.placement.electorate();
+      return !electorate.isHeard(
+          promises.promisers.stream()
+              .map(BackendNode::key)
+              .filter(electorate::isPresent)
+              .collect(Collectors.toMap(device -> device, device -> Standing.VOTER)));
+    }
+
     /// Whether all primaries have promised.
     public boolean isOfAll() {
       return promises.told.size() >= promises.placement.replicas();

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.quorum.Agreement;
+import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.protocol.ShownState;
 
 /// Does what an [Agreement] decides, until a majority has shown one state of an object.
@@ -125,6 +127,11 @@ final class MajorityRead {
       }
     }
     order.preferNear(punctual, client);
+    if (query.placement().isMoving()) {
+      // The response of a former primary would need a second look.
+      Electorate electorate = query.placement().electorate();
+      punctual.sort(Comparator.comparing(node -> !electorate.isPresent(node.key())));
+    }
     List<String> best = new ArrayList<>(Lists.transform(punctual, BackendNode::key));
     best.addAll(last);
     this.agreement =

@@ -46,8 +46,20 @@ public final class Claimant {
         }
         yield Optional.empty();
       }
-      case Answer.Promised promised -> Optional.of(promised.claim());
+      case Answer.Promised promised ->
+          isComplete(placement, promised.claim())
+              ? Optional.of(promised.claim())
+              : Optional.empty();
     };
+  }
+
+  /// A handover between the answers of a new and a former primary hides the object from both. If
+  /// that is possible, this looks again: by then the new one has it.
+  boolean isComplete(Placement placement, Claim claim) throws InterruptedException {
+    return !claim.needsFormerPrimaries()
+        || (writes.claim(placement, target.request(ExclusiveWriter.LOOK.at(claim.at())), claim.at())
+                instanceof Answer.Promised again
+            && again.claim().seen().equals(claim.seen()));
   }
 
   /// Makes the next claim later than this clock.

@@ -41,8 +41,7 @@ public final class ExclusiveWriter {
 
   private static final int LOOKS_BEFORE_WRITE = 6;
   static final DeviceCommand.Claim CLAIM = new DeviceCommand.Claim(Optional.empty(), true, false);
-  private static final DeviceCommand.Claim LOOK =
-      new DeviceCommand.Claim(Optional.empty(), false, false);
+  static final DeviceCommand.Claim LOOK = new DeviceCommand.Claim(Optional.empty(), false, false);
 
   private final StorageCluster cluster;
   private final ExclusiveWrites writes;
@@ -141,7 +140,7 @@ public final class ExclusiveWriter {
       if (looksFirst) {
         Timestamp at = timestamps.next();
         if (writes.claim(placement, target.request(LOOK.at(at)), at) instanceof Answer.Promised seen
-            && !mayReplace(seen.claim())) {
+            && (!claimant.isComplete(placement, seen.claim()) || !mayReplace(seen.claim()))) {
           return Optional.empty();
         }
       }

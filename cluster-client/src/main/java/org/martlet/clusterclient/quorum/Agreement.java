@@ -61,6 +61,7 @@ public final class Agreement {
   }
 
   private static final class Request {
+    final int number;
     final String device;
     final boolean inFull;
 
@@ -72,10 +73,14 @@ public final class Agreement {
     /// The look in which it was sent; once it has ended, the one in which that happened.
     int look;
 
+    /// How many requests had been sent when it was answered.
+    int answeredAfter;
+
     Standing standing = Standing.VOTER;
     @Nullable ShownState state;
 
-    Request(String device, boolean inFull, int knownLeft, Phase phase, int look) {
+    Request(int number, String device, boolean inFull, int knownLeft, Phase phase, int look) {
+      this.number = number;
       this.knownLeft = knownLeft;
       this.device = device;
       this.inFull = inFull;
@@ -154,15 +159,38 @@ public final class Agreement {
     return distance.applyAsInt(requests.get(request).device);
   }
 
+  /// A former primary drops a name record by record. So its response, too, counts only with those
+  /// that present primaries were asked for afterwards.
   private boolean hasMajority(ShownState state) {
-    if (areHeard(one -> one.standing != Standing.LEFT && one.shows(state))) {
+    Set<String> tried = new HashSet<>();
+    for (Request former : requests) {
+      if (isOfFormer(former)
+          && former.shows(state)
+          && tried.add(former.device)
+          && hasMajority(state, former.answeredAfter)) {
+        return true;
+      }
+    }
+    return hasMajority(state, 0);
+  }
+
+  /// @param first the number of the first request to a present primary that counts
+  private boolean hasMajority(ShownState state, int first) {
+    Predicate<Request> shows =
+        one ->
+            one.shows(state)
+                && (isOfFormer(one) ? one.answeredAfter <= first : one.number >= first);
+    if (areHeard(one -> one.standing != Standing.LEFT && shows.test(one))) {
       return true;
     }
     return !left.isEmpty()
         && areHeard(
             one ->
-                one.standing == Standing.LEFT
-                    || (one.shows(state) && one.knownLeft == left.size()));
+                one.standing == Standing.LEFT || (shows.test(one) && one.knownLeft == left.size()));
+  }
+
+  private boolean isOfFormer(Request request) {
+    return !electorate.isPresent(request.device);
   }
 
   public void answered(int number, Standing standing, ShownState state) {
@@ -170,6 +198,7 @@ public final class Agreement {
     if (standing == Standing.LEFT) {
       left.add(request.device);
     }
+    request.answeredAfter = requests.size();
     request.standing = standing;
     request.state = state;
   }
@@ -284,7 +313,7 @@ public final class Agreement {
   private Ask ask(String device) {
     boolean inFull = look > 0 || count(this::mayServe) == 0 || differ(shown());
     Phase phase = isDoubtful(device) ? Phase.SLOW : Phase.OPEN;
-    requests.add(new Request(device, inFull, left.size(), phase, look));
+    requests.add(new Request(requests.size(), device, inFull, left.size(), phase, look));
     return new Ask(device, inFull);
   }
 

@@ -32,6 +32,11 @@ public record Electorate(List<Set<String>> rings) {
     return false;
   }
 
+  /// Whether the device is a primary by the ring in force.
+  public boolean isPresent(String device) {
+    return rings.getFirst().contains(device);
+  }
+
   /// Whether these answers are enough: by each ring, those of a majority that votes, or of all
   /// primaries. Answers of other devices count for nothing.
   public boolean isHeard(Map<String, Standing> answers) {

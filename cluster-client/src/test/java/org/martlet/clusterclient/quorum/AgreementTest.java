@@ -142,6 +142,10 @@ class AgreementTest {
     shows(1, "x");
     assertThat(steps()).containsExactly(new Await(1));
     shows(2, "x");
+    assertThat(steps())
+        .as("c may have dropped a version since d and a have answered")
+        .containsExactly(state("b"), new Await(1));
+    shows(3, "x");
     assertThat(steps()).containsExactly(new Use(0));
   }
 

@@ -241,6 +241,22 @@ class AgreedReadsIT {
     assertThat(devices.replication).isEmpty();
   }
 
+  /// The former primary has dropped the second version by the time it answers.
+  @Test
+  void aHandoverBetweenTwoAnswersHidesNoVersion() throws Exception {
+    devices.place(0);
+    devices.move(3);
+    put(List.of(0, 3), 1, "first", VERSIONED, "true");
+    devices.afterAnswer.put(
+        3,
+        () -> {
+          put(List.of(3), 2, "second", VERSIONED, "true");
+          return null;
+        });
+
+    assertThat(text(get(VERSIONED, "true"))).isEqualTo("second");
+  }
+
   @Test
   void theStoragePolicyDecidesWithoutAMajority() throws Exception {
     put(ALL, 1, "body");

@@ -2,18 +2,24 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Register;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Tags;
 import org.martlet.storageservice.object.Reading;
 import org.martlet.storageservice.object.WriteCondition;
+import org.martlet.storageservice.scope.ScopeKeys;
 
 /// While a ring moves a name, any device may lack it, and any other may fail.
 class MovingNamesIT extends LayersCase {
@@ -45,6 +51,47 @@ class MovingNamesIT extends LayersCase {
         }
       }
     }
+  }
+
+  @Test
+  void aHandoverBetweenTwoAnswersHidesNoObjectFromIfNoneMatch() throws Exception {
+    handOverAfterTheNextAnswer(content(10));
+
+    fails(
+        Failure.Kind.CONDITION,
+        () -> write(object().onlyIf(Optional.of(WriteCondition.ABSENT)), Body.of(content(20))));
+
+    assertThat(bytes(read(Reading.content()))).isEqualTo(content(10));
+  }
+
+  @Test
+  void aHandoverBetweenTwoAnswersHidesNoObjectFromIfMatch() throws Exception {
+    handOverAfterTheNextAnswer(content(10));
+
+    write(
+        object().onlyIf(Optional.of(WriteCondition.is(Md5.hex(content(10))))),
+        Body.of(content(20)));
+
+    assertThat(bytes(read(Reading.content()))).isEqualTo(content(20));
+  }
+
+  /// The new primary answers before the object arrives, and the former one after it has gone.
+  private void handOverAfterTheNextAnswer(byte[] body) {
+    devices.reset();
+    devices.place(0);
+    devices.move(3);
+    cluster = devices.proxy(Consistency.STRONG);
+    layers = layers(ScopeKeys.NONE);
+    Headers headers =
+        Headers.of(
+            "X-Timestamp",
+            Timestamp.of(Instant.now().minusSeconds(9)).internal(),
+            "Content-Type",
+            "a/b");
+    BackendRequest put =
+        BackendRequest.of("PUT", path, headers, "tx").withBody(() -> Body.of(body));
+    devices.afterAnswer.put(
+        3, () -> cluster.client().send(devices.node(3), 0, put).response().get());
   }
 
   /// It does not know yet that the device fails.
