@@ -284,6 +284,45 @@ class PlainWritesIT {
     assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("conditional");
   }
 
+  /// A known fault, which `docs/durability.md` lists. The conditional write has expected no object.
+  @Test
+  void aWriteThatWasReadCanBeReplacedByAConditionalOneThatHasNotSeenIt() throws Exception {
+    store(List.of(2), put(Versioning.NEVER, "plain").at(ahead(1)));
+    store(List.of(0, 1), CLAIM.at(ahead(2)));
+    store(List.of(0), claimed(Versioning.NEVER, ahead(2)));
+
+    assertThat(textWithout(0)).isEqualTo("plain");
+    assertThat(textWithout(2)).isEqualTo("conditional");
+  }
+
+  @Test
+  void aWriteThatHasFailedCanTakeEffectLater() throws Exception {
+    write(How.CLOCKS_FIRST, Versioning.NEVER, "old");
+    Write write = writer(4).above(ahead(1), name, put(Versioning.NEVER, "failed"));
+    devices.away.addAll(List.of(1, 2));
+    assertThat(write.send(Body::empty).status()).isEqualTo(503);
+
+    assertThat(textWithout(0)).isEqualTo("old");
+    assertThat(textWithout(2)).isEqualTo("failed");
+  }
+
+  @Test
+  void ofOverlappingWritesTheOneThatEndsLastNeedNotWin() throws Exception {
+    Write slow = writer(4).above(Timestamp.ZERO, name, put(Versioning.NEVER, "slow"));
+    Write quick = writer(4).above(slow.at(), name, put(Versioning.NEVER, "quick"));
+
+    assertThat(quick.send(Body::empty).status()).isEqualTo(201);
+    assertThat(slow.send(Body::empty).isSuccess()).isTrue();
+
+    assertThat(textWithout(0)).isEqualTo("quick");
+  }
+
+  private String textWithout(int device) throws Exception {
+    devices.away.clear();
+    devices.away.add(device);
+    return shown().get("X-Object-Meta-Text");
+  }
+
   /// These devices have no replicator.
   @Test
   void aConditionIsJudgedThoughOneOfTwoPrimariesHasMissedTheObject() throws Exception {
