@@ -7,12 +7,12 @@ public final class Gate {
   private boolean isClosed;
   private boolean wasClosed;
 
-  synchronized void close() {
+  public synchronized void close() {
     isClosed = true;
     wasClosed = true;
   }
 
-  synchronized void open() {
+  public synchronized void open() {
     isClosed = false;
     notifyAll();
   }

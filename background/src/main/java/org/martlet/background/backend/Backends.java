@@ -112,6 +112,11 @@ public final class Backends {
     return change.withMirrors(mirrors.apply(object.path()));
   }
 
+  /// The queues in which a change of an object must leave entries.
+  public List<QueueId> mirrorsOf(ObjectPath object) {
+    return mirrors.apply(object);
+  }
+
   /// Workers for so many objects at once, or for fewer while a server takes no batches.
   public Workers workers(int wanted) {
     return new Workers(batches.map(client -> client.callers(wanted)).orElse(wanted));

@@ -63,10 +63,11 @@ final class AccountReferences {
   private boolean hasRead;
 
   /// @param containers of one account, at least one
-  AccountReferences(Backends backends, List<SegmentContainer> containers, Workers workers) {
+  AccountReferences(
+      Backends backends, PaidCluster cluster, List<SegmentContainer> containers, Workers workers) {
     this.backends = backends;
     this.workers = workers;
-    this.reader = new ReferenceReader(backends);
+    this.reader = new ReferenceReader(backends, cluster);
     this.account = ObjectPath.account(containers.getFirst().path().account());
     this.containers =
         containers.stream()
@@ -110,7 +111,7 @@ final class AccountReferences {
   }
 
   /// Adds the references of objects that failed writes have replaced in listings, but not on most
-  /// of their primaries. It asks every primary about every object.
+  /// of their primaries. It reads every object.
   void readBehindFailedWrites(Instant young) throws ReplicaFault {
     doubtsRows = true;
     try {
@@ -143,7 +144,7 @@ final class AccountReferences {
       throws ReplicaFault {
     Set<ObjectPath> listed = new HashSet<>();
     JoinedListing<String> listing =
-        new JoinedListing<>(backends, backends.place(of), new Headers(), JoinedListing.CONTAINERS);
+        new JoinedListing<>(backends, of, new Headers(), JoinedListing.CONTAINERS);
     for (List<String> page = listing.page(); !page.isEmpty(); page = listing.page()) {
       for (String name : page) {
         ObjectPath container = ObjectPath.container(of.account(), name);
@@ -160,8 +161,7 @@ final class AccountReferences {
       throws ReplicaFault {
     for (int policy : policies(from)) {
       JoinedListing<ListedObject> listing =
-          new JoinedListing<>(
-              backends, backends.place(from), Backends.ofPolicy(policy), JoinedListing.OBJECTS);
+          new JoinedListing<>(backends, from, Backends.ofPolicy(policy), JoinedListing.OBJECTS);
       if (!areToParts()) {
         mustTakeNoCopies(from, listing);
       }
@@ -249,10 +249,6 @@ final class AccountReferences {
             }
           }
         };
-    if (doubtsRows) {
-      reader.readEachState(path, policy, row, keep);
-    } else {
-      reader.read(path, policy, row, keep);
-    }
+    reader.read(path, policy, row, keep);
   }
 }

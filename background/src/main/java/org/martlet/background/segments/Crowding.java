@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Place;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
@@ -27,9 +26,9 @@ enum Crowding {
     Map<String, Map<String, String>> servers = new HashMap<>();
     Crowding worst = NONE;
     for (int policy : backends.policies()) {
-      Place any = backends.place(ObjectPath.object("a", "c", "o"), policy);
+      var any = backends.cluster().place(ObjectPath.object("a", "c", "o"), policy);
       List<String> states = new ArrayList<>();
-      for (RingDevice device : any.placement().ring().devices()) {
+      for (RingDevice device : any.ring().devices()) {
         Map<String, String> told = servers.get(device.address());
         if (told == null) {
           told = states(backends, device);
@@ -37,7 +36,7 @@ enum Crowding {
         }
         states.add(told.getOrDefault(device.device(), ""));
       }
-      int spare = any.primaries().size() - any.majority();
+      int spare = (any.replicas() - 1) / 2;
       long untold = states.stream().filter(String::isEmpty).count();
       long full = states.stream().filter("full"::equals).count();
       long tight = full + states.stream().filter("low_space"::equals).count();

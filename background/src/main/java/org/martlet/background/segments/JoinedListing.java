@@ -2,23 +2,28 @@ package org.martlet.background.segments;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Listings;
-import org.martlet.background.backend.Place;
-import org.martlet.background.backend.Reply;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.backend.Placement;
 import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Inflow;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ListingPager;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.protocol.Standing;
+import org.martlet.storageservice.container.ListingPart;
 
 /// The rows of all replicas of a listing together. So a replica that is behind, or has lost
 /// something, hides nothing. A row that several replicas have usually comes only once.
@@ -31,7 +36,8 @@ final class JoinedListing<R> {
   private static final int PAGE = 500;
 
   private final Backends backends;
-  private final Place place;
+  private final ObjectPath path;
+  private final Placement placement;
   private final Headers headers;
   private final Rows<R> rows;
   private final List<Replica> replicas = new ArrayList<>();
@@ -58,21 +64,26 @@ final class JoinedListing<R> {
 
   /// @throws ReplicaFault if a replica does not answer, or most of them lack a listing that others
   ///     have
-  JoinedListing(Backends backends, Place place, Headers headers, Rows<R> rows) throws ReplicaFault {
+  JoinedListing(Backends backends, ObjectPath path, Headers headers, Rows<R> rows)
+      throws ReplicaFault {
     this.backends = backends;
-    this.place = place;
+    this.path = path;
+    this.placement = backends.cluster().place(path);
     this.headers = headers;
     this.rows = rows;
-    int known = 0;
-    for (RingDevice device : place.primaries()) {
-      Replica replica = new Replica(device);
+    Map<String, Standing> informed = new HashMap<>();
+    // Rows move towards the primaries of the ring in force, so these are asked last.
+    for (BackendNode node : placement.members().reversed()) {
+      Replica replica = new Replica(node);
       replicas.add(replica);
-      known += replica.isKnown ? 1 : 0;
+      if (replica.isKnown || replica.standing == Standing.LEFT) {
+        informed.put(node.key(), replica.standing);
+      }
     }
-    if (known > 0 && known < place.majority()) {
+    if (replicas.stream().anyMatch(replica -> replica.isKnown)
+        && !placement.electorate().isHeard(informed)) {
       throw new ReplicaFault(
-          ReplicaFault.Kind.UNAVAILABLE,
-          place.path() + ": only " + known + " of its replicas know of it");
+          ReplicaFault.Kind.UNAVAILABLE, path + ": too few of its replicas know of it");
     }
   }
 
@@ -135,15 +146,16 @@ final class JoinedListing<R> {
 
   /// The position in one replica.
   private final class Replica {
-    private final RingDevice device;
+    private final BackendNode node;
     private final ListingPager<ReplicaFault> pager = ListingPager.untilEmpty(this::read);
     private boolean isKnown;
+    private Standing standing = Standing.FILLING;
 
     /// Null after the last.
     private @Nullable R row;
 
-    Replica(RingDevice device) throws ReplicaFault {
-      this.device = device;
+    Replica(BackendNode node) throws ReplicaFault {
+      this.node = node;
       step();
     }
 
@@ -151,23 +163,26 @@ final class JoinedListing<R> {
       try {
         row = pager.hasNext() ? rows.row.apply(pager.next()) : null;
       } catch (IllegalArgumentException e) {
-        throw Listings.unreadable(name(), e);
+        throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, path + ": a row is malformed", e);
       }
     }
 
     private List<ListedRow> read(String marker, String version) throws ReplicaFault {
       String more = rows.hasVersions ? ListingPager.versionsAfter(version) : "";
-      Reply reply =
-          backends.ask(device, place, "GET", Listings.query(PAGE, marker) + more, headers);
+      BackendRequest request =
+          BackendRequest.of("GET", path, headers, PaidCluster.TRANSACTION)
+              .withQuery(ListingPart.first(PAGE).after(marker).query() + more);
+      BackendAnswer reply = PaidCluster.ask(backends, placement, node, request);
+      List<ListedRow> page = PaidCluster.rows(path, reply, listed -> listed);
+      if (isKnown && !reply.isSuccess()) {
+        throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, path + " goes while it is read");
+      }
       isKnown = reply.isSuccess();
+      standing = Standing.of(reply.headers());
       Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
       receives |= !Inflow.in(reply.headers()).isEmpty();
       hasSyncKey |= !reply.headers().getOr(ListingAttributes.SYNC_KEY, "").isEmpty();
-      return reply.status() == 404 && marker.isEmpty() ? List.of() : Listings.rows(reply, name());
-    }
-
-    private String name() {
-      return Backends.name(device) + ": " + place.path();
+      return page;
     }
   }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.martlet.background.backend.MajorityCall;
 import org.martlet.background.segments.PartStore.Part;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledger.Holder;
@@ -87,11 +86,11 @@ final class PartRelease {
   }
 
   private Ledger look(LedgerMark mark) throws ReplicaFault {
-    return MajorityCall.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
+    return PaidCluster.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
   }
 
   private Ledger fix(LedgerMark mark, UnaryOperator<Ledger> change) throws ReplicaFault {
-    return MajorityCall.about(
+    return PaidCluster.about(
         LedgerMark.ledgerOf(mark.upload()), () -> ledgers.change(mark, change));
   }
 

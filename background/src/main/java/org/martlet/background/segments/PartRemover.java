@@ -1,6 +1,7 @@
 package org.martlet.background.segments;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -96,7 +97,12 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
     PartStore store = new ClusterParts(backends, holds, new TimestampSource(clock), workers);
     return new PartRemover(
         new PartRelease(backends.ledgers(clock), store, clock),
-        (device, record) -> backends.place(record.path(), record.policy()).indexOf(device.isIt()),
+        (device, record) ->
+            backends.policies().contains(record.policy())
+                ? Iterables.indexOf(
+                    backends.cluster().place(record.path(), record.policy()).primaries(),
+                    device.isIt()::test)
+                : -1,
         new Pace(holds.grace(), Ticker.systemTicker(), workers),
         devices,
         clock);

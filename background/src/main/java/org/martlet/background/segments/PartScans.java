@@ -3,7 +3,6 @@ package org.martlet.background.segments;
 import java.time.InstantSource;
 import java.util.List;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.MajorityCall;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
@@ -30,8 +29,7 @@ public interface PartScans {
         Headers ofPolicy = Backends.ofPolicy(UploadNames.policyOfParts(parts).orElse(0));
         // Ids begin with their time, so the first name is that of the oldest upload.
         List<ListedObject> first =
-            new JoinedListing<>(backends, backends.place(parts), ofPolicy, JoinedListing.OBJECTS)
-                .page();
+            new JoinedListing<>(backends, parts, ofPolicy, JoinedListing.OBJECTS).page();
         if (first.isEmpty()) {
           return false;
         }
@@ -42,12 +40,12 @@ public interface PartScans {
           return true;
         }
         LedgerMark mark = new LedgerMark(upload, policy, parts);
-        return MajorityCall.about(parts, () -> ledgers.look(mark)) == Ledger.Final.UNKNOWN;
+        return PaidCluster.about(parts, () -> ledgers.look(mark)) == Ledger.Final.UNKNOWN;
       }
 
       @Override
       public boolean isHeld(String upload) throws ReplicaFault {
-        backends.paid(ClusterParts.REQUESTS);
+        backends.paid(PaidCluster.REQUESTS);
         return holds.state(upload) == PartHolds.State.HELD;
       }
     };

@@ -1,41 +1,45 @@
 package org.martlet.background.segments;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.HashSet;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Place;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.backend.Placement;
+import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.common.http.Response;
+import org.martlet.common.http.RangeRequest;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ManifestAppendix;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.SegmentNames;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.protocol.Selection;
 
 /// Reads the references of an object: the entries of a static large object, the prefix of a dynamic
 /// one, or the target of a link.
 ///
-/// It reads the object from a device whose copy is at least as new as the listing says. It needs no
-/// key: prefixes and targets are never encrypted, and an encrypted manifest has a
+/// It reads the state that a majority shows, and also a newer one that only the listing knows of.
+/// It needs no key: prefixes and targets are never encrypted, and an encrypted manifest has a
 /// [ManifestAppendix].
 ///
 /// - Threads: any; blocks.
 final class ReferenceReader {
 
   private final Backends backends;
+  private final PaidCluster cluster;
 
-  ReferenceReader(Backends backends) {
+  ReferenceReader(Backends backends, PaidCluster cluster) {
+    this.cluster = cluster;
     this.backends = backends;
   }
 
@@ -48,67 +52,70 @@ final class ReferenceReader {
   /// Reports all references of an object; none if it no longer exists.
   ///
   /// @param listed the object's row in its container
-  /// @throws ReplicaFault if no copy that is as new as the row can be read
+  /// @throws ReplicaFault if no majority agrees, or a silent device may have the listed state
   void read(ObjectPath path, int policy, ListedObject listed, Consumer<Reference> to)
       throws ReplicaFault {
-    Place place = backends.place(path, policy).of(listed.version());
-    @Nullable ReplicaFault fault = null;
-    @Nullable Copy older = null;
-    Iterator<RingDevice> handoffs = place.handoffs().iterator();
-    int replicas = place.primaries().size();
-    for (int i = 0; i < 2 * replicas && (i < replicas || handoffs.hasNext()); i++) {
-      RingDevice device = i < replicas ? place.primaries().get(i) : handoffs.next();
-      try {
-        Copy copy = new Copy(device, backends.head(device, place));
-        if (copy.isAsNewAs(listed)) {
-          tell(place, copy, to);
-          return;
-        }
-        older = older == null || copy.head.stored().isAfter(older.head.stored()) ? copy : older;
-      } catch (ReplicaFault e) {
-        if (e.kind() == ReplicaFault.Kind.STOPPED) {
-          throw e;
-        }
-        fault = e;
+    var name = new Ledger.Name(path, policy);
+    BackendAnswer agreed = cluster.head(name, listed.version());
+    Source source = new Source(name, listed, backends.cluster().place(path, policy));
+    if (agreed.head().isLive()) {
+      tell(source, new Copy(agreed.node().orElseThrow(), agreed.head()), to);
+    }
+    if (source.isListedOrLater(agreed.head())) {
+      return;
+    }
+    // A write that has no majority may still take effect, even from a handoff.
+    for (BackendNode node : source.devices()) {
+      BackendAnswer answer = ask(source, node, false, Optional.empty());
+      answer.discard();
+      if (source.isListedOrLater(answer.head())) {
+        tell(source, new Copy(node, answer.head()), to);
+        return;
       }
-    }
-    if (fault != null) {
-      throw fault;
-    }
-    // All devices have answered, but none has the listed state. So clients see the older one.
-    if (older != null) {
-      tell(place, older, to);
     }
   }
 
-  /// Reports the references of every state that a primary has, whatever the row says.
-  ///
-  /// @throws ReplicaFault if a primary cannot be read
-  void readEachState(ObjectPath path, int policy, ListedObject listed, Consumer<Reference> to)
-      throws ReplicaFault {
-    Place place = backends.place(path, policy).of(listed.version());
-    Set<Timestamp> seen = new HashSet<>();
-    for (RingDevice device : place.primaries()) {
-      Copy copy = new Copy(device, backends.head(device, place));
-      if (seen.add(copy.head.stored())) {
-        tell(place, copy, to);
-      }
+  /// The version that is read.
+  private record Source(Ledger.Name name, ListedObject listed, Placement placement) {
+    ObjectPath path() {
+      return name.path();
+    }
+
+    boolean isListedOrLater(ObjectHead head) {
+      return head.isMarker() || head.stored().ticks() >= listed.modified().ticks();
+    }
+
+    List<BackendNode> devices() {
+      List<BackendNode> nodes = new ArrayList<>(placement.members());
+      Iterables.limit(placement.ring().handoffs(placement.partition()), placement.replicas())
+          .forEach(handoff -> nodes.add(new BackendNode(handoff, placement.partition(), true)));
+      return nodes;
     }
   }
 
   /// A device's copy of the object.
-  private record Copy(RingDevice device, ObjectHead head) {
-    boolean isAsNewAs(ListedObject listed) {
-      return head.isMarker() || head.stored().ticks() >= listed.modified().ticks();
-    }
+  private record Copy(BackendNode node, ObjectHead head) {}
+
+  /// @param last how many stored bytes to read from the end; empty for all
+  private BackendAnswer ask(Source source, BackendNode node, boolean withBody, Optional<Long> last)
+      throws ReplicaFault {
+    Headers selection =
+        Selection.ALL
+            .withVersion(Optional.of(source.listed.version()))
+            .encode(source.listed.modified(), true);
+    last.ifPresent(bytes -> selection.set(RangeRequest.HEADER, "bytes=-" + bytes));
+    BackendRequest request =
+        BackendRequest.read(
+            withBody, selection, source.path(), source.name.policy(), PaidCluster.TRANSACTION);
+    return PaidCluster.ask(backends, source.placement, node, request);
   }
 
-  private void tell(Place place, Copy copy, Consumer<Reference> to) throws ReplicaFault {
+  private void tell(Source source, Copy copy, Consumer<Reference> to) throws ReplicaFault {
     if (!copy.head.isLive()) {
       return;
     }
     Headers attributes = copy.head.attributes();
-    String account = place.path().account();
+    String account = source.path().account();
     reference(attributes.getOr(Attributes.DLO_MANIFEST, ""), true).ifPresent(to);
     boolean isHere =
         PercentCoding.decodeName(attributes.getOr(Attributes.SYMLINK_ACCOUNT, ""))
@@ -118,7 +125,7 @@ final class ReferenceReader {
       reference(attributes.getOr(Attributes.SYMLINK_TARGET, ""), false).ifPresent(to);
     }
     if (attributes.contains(Attributes.SLO_FLAG)) {
-      readManifest(place, copy, to);
+      readManifest(source, copy, to);
     }
   }
 
@@ -131,16 +138,16 @@ final class ReferenceReader {
         : Optional.of(new Reference(text.substring(0, slash), text.substring(slash + 1), isPrefix));
   }
 
-  private void readManifest(Place place, Copy copy, Consumer<Reference> to) throws ReplicaFault {
+  private void readManifest(Source source, Copy copy, Consumer<Reference> to) throws ReplicaFault {
     Consumer<SegmentNames.Name> names =
         name -> to.accept(new Reference(name.container(), name.object(), false));
     try {
       if (copy.head.attributes().contains(Attributes.CRYPTO)) {
-        readAppendix(place, copy, names);
+        readAppendix(source, copy, names);
         return;
       }
-      Response answer = backends.get(copy.device, place);
-      try (BlockingBody body = content(place, answer, 200)) {
+      BackendAnswer answer = ask(source, copy.node, true, Optional.empty());
+      try (BlockingBody body = content(source, answer, 200)) {
         SegmentNames.read(body.stream(), answer.body().length(), names);
         // Reads the end, so that the connection can be reused.
         body.read().release();
@@ -148,49 +155,51 @@ final class ReferenceReader {
     } catch (IOException e) {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNREACHABLE,
-          Backends.name(copy.device) + ": the manifest " + place.path() + " cannot be read",
+          Backends.name(copy.node.device()) + ": the manifest " + source.path() + " cannot be read",
           e);
     }
   }
 
   /// If another manifest replaces this one between the two reads, its footer differs, or its list
   /// begins at the same distance from the end.
-  private void readAppendix(Place place, Copy copy, Consumer<SegmentNames.Name> to)
+  private void readAppendix(Source source, Copy copy, Consumer<SegmentNames.Name> to)
       throws ReplicaFault, IOException {
     int length;
-    try (BlockingBody footer = ending(place, copy, 0)) {
+    try (BlockingBody footer = ending(source, copy, 0)) {
       length = listLength(footer.stream());
     }
-    try (BlockingBody appendix = ending(place, copy, length)) {
+    try (BlockingBody appendix = ending(source, copy, length)) {
       InputStream bytes = appendix.stream();
       SegmentNames.read(bytes, length, to);
       if (listLength(bytes) != length) {
-        throw changed(place);
+        throw changed(source);
       }
     }
   }
 
   /// The footer, and so many bytes before it.
-  private BlockingBody ending(Place place, Copy copy, long before) throws ReplicaFault {
+  private BlockingBody ending(Source source, Copy copy, long before) throws ReplicaFault {
     return content(
-        place, backends.getLast(copy.device, place, before + ManifestAppendix.FOOTER_BYTES), 206);
+        source,
+        ask(source, copy.node, true, Optional.of(before + ManifestAppendix.FOOTER_BYTES)),
+        206);
   }
 
   private static int listLength(InputStream footer) throws IOException {
     return ManifestAppendix.listLength(footer.readNBytes(ManifestAppendix.FOOTER_BYTES + 1));
   }
 
-  private static BlockingBody content(Place place, Response answer, int status)
+  private static BlockingBody content(Source source, BackendAnswer answer, int status)
       throws ReplicaFault {
     if (answer.status() != status || !answer.headers().contains(Attributes.SLO_FLAG)) {
       answer.body().close();
-      throw changed(place);
+      throw changed(source);
     }
     return new BlockingBody(answer.body());
   }
 
-  private static ReplicaFault changed(Place place) {
+  private static ReplicaFault changed(Source source) {
     return new ReplicaFault(
-        ReplicaFault.Kind.UNAVAILABLE, place.path() + " changes while it is read");
+        ReplicaFault.Kind.UNAVAILABLE, source.path() + " changes while it is read");
   }
 }

@@ -4,15 +4,15 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Place;
-import org.martlet.background.backend.Reply;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
-import org.martlet.common.ring.RingDevice;
 
 /// The combined answers of a container's replicas.
 ///
@@ -30,7 +30,8 @@ record SegmentContainer(
   ///
   /// @throws ReplicaFault if one does not answer, or if they do not agree on the policy
   static Optional<SegmentContainer> of(Backends backends, ObjectPath path) throws ReplicaFault {
-    Place place = backends.place(path);
+    var placement = backends.cluster().place(path);
+    BackendRequest head = BackendRequest.of("HEAD", path, new Headers(), PaidCluster.TRANSACTION);
     Set<String> policies = new HashSet<>();
     long objects = 0;
     boolean isCleared = true;
@@ -39,8 +40,9 @@ record SegmentContainer(
             ? ListingAttributes.REMOVE_PARTS
             : ListingAttributes.REMOVE_SEGMENTS;
     boolean keepsVersions = false;
-    for (RingDevice device : place.primaries()) {
-      Reply reply = backends.ask(device, place, "HEAD", new Headers());
+    for (BackendNode node : placement.members()) {
+      BackendAnswer reply = PaidCluster.ask(backends, placement, node, head);
+      reply.discard();
       if (reply.status() == 404) {
         continue;
       }

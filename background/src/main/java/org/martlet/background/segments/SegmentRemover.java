@@ -75,7 +75,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
     Page.each(
         from -> device.source().containers(from, PAGE),
         container -> {
-          if (backends.place(container).indexOf(device.isIt()) == 0) {
+          if (device.isIt().test(backends.cluster().place(container).primaries().getFirst())) {
             if (containers.size() < MAX_CONTAINERS) {
               containers.add(container);
             } else {

@@ -9,17 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Deletion;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
-import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Workers;
+import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.TimestampSource;
 
 /// Finds and removes the unreferenced segments in some containers of one account.
 ///
@@ -53,8 +51,7 @@ public final class SegmentScan {
   private final Backends backends;
   private final List<SegmentContainer> containers;
   private final AccountReferences references;
-  private final ObjectReader objects;
-  private final Deletion deletion;
+  private final PaidCluster cluster;
   private final Workers workers;
   private final InstantSource clock;
   private Instant readFrom = Instant.MIN;
@@ -67,9 +64,8 @@ public final class SegmentScan {
     this.backends = backends;
     this.containers = List.copyOf(containers);
     this.workers = new Workers(concurrency);
-    this.references = new AccountReferences(backends, containers, workers);
-    this.objects = new ObjectReader(backends);
-    this.deletion = new Deletion(backends);
+    this.cluster = new PaidCluster(backends, new TimestampSource(clock));
+    this.references = new AccountReferences(backends, cluster, containers, workers);
     this.clock = clock;
   }
 
@@ -225,20 +221,23 @@ public final class SegmentScan {
     batch.clear();
   }
 
-  /// Removes a segment, unless somebody has written it again. The tombstone has the next moment
+  /// Removes a segment, unless somebody has changed it. The tombstone has the next moment
   /// after the segment, so that it hides nothing that was written later.
   private boolean remove(Segment segment) throws ReplicaFault {
-    Place place = backends.place(segment.path, segment.policy).of(VersionId.NULL);
-    ObjectView view = objects.readAll(place).view();
-    Optional<ObjectHead> live = view.live();
-    if (view.known() < place.majority()
-        || live.isEmpty()
-        || live.get().data().ticks() > segment.modified.ticks()) {
+    var name = new Ledger.Name(segment.path, segment.policy);
+    try {
+      ObjectHead head = cluster.head(name, VersionId.NULL).head();
+      if (!head.isLive() || head.stored().ticks() > segment.modified.ticks()) {
+        return false;
+      }
+      cluster.delete(name, new DeleteVersion(VersionId.NULL), head.data().nextTick());
+      return !cluster.head(name, VersionId.NULL).head().isLive();
+    } catch (ReplicaFault e) {
+      if (e.kind() == ReplicaFault.Kind.STOPPED) {
+        throw e;
+      }
       return false;
     }
-    Deletion.Result result =
-        deletion.send(place, new DeleteVersion(VersionId.NULL).at(live.get().data().nextTick()));
-    return result.gone() >= place.majority();
   }
 
   /// A container's objects without a known reference.
@@ -251,7 +250,7 @@ public final class SegmentScan {
       this.listing =
           new JoinedListing<>(
               backends,
-              backends.place(container.path()),
+              container.path(),
               Backends.ofPolicy(container.policy()),
               JoinedListing.OBJECTS);
     }

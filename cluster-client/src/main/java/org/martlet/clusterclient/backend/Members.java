@@ -13,7 +13,7 @@ import org.martlet.common.exchange.ListingRows;
 import org.martlet.common.http.Response;
 import org.martlet.common.ring.RingDevice;
 
-/// The primaries of an account or a container by all rings, to be asked one by one.
+/// The primaries of a name by all rings, to be asked one by one.
 ///
 /// - Threads: any; nothing here blocks.
 public final class Members {

@@ -117,7 +117,12 @@ public final class StorageCluster {
 
   /// The devices that decide about an account or a container.
   public Members members(ObjectPath path) {
-    return new Members(client, order, place(path));
+    return members(place(path));
+  }
+
+  /// The devices that decide about anything with this placement.
+  public Members members(Placement placement) {
+    return new Members(client, order, placement);
   }
 
   /// Deletions before this moment may have been forgotten.

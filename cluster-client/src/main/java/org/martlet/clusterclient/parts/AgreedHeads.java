@@ -32,6 +32,12 @@ public final class AgreedHeads {
   /// @throws Refusal if no majority agrees
   public ObjectHead read(Ledger.Name name, VersionId version, Timestamp now)
       throws InterruptedException, Refusal {
+    return answer(name, version, now).head();
+  }
+
+  /// The same with a device that has this state.
+  public BackendAnswer answer(Ledger.Name name, VersionId version, Timestamp now)
+      throws InterruptedException, Refusal {
     if (!cluster.policies().contains(name.policy())) {
       throw new Refusal(Refusal.Reason.UNAVAILABLE);
     }
@@ -45,7 +51,6 @@ public final class AgreedHeads {
     agreed.ifPresent(BackendAnswer::discard);
     return agreed
         .filter(answer -> answer.isSuccess() || answer.status() == 404)
-        .map(BackendAnswer::head)
         .orElseThrow(() -> new Refusal(Refusal.Reason.UNAVAILABLE));
   }
 }
