@@ -35,6 +35,7 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemoryListings;
 import org.martlet.storageservice.MemorySmallObjects;
@@ -119,7 +120,7 @@ class BucketMovesTest {
             (container, most) -> container.equals("jobs") ? own : notes,
             policies,
             object -> isFinalized,
-            () -> stopped.orElseGet(Instant::now).plus(ahead),
+            Timing.of(() -> stopped.orElseGet(Instant::now).plus(ahead)),
             Duration.ofMillis(5)));
     return proxies.getLast();
   }
@@ -194,7 +195,7 @@ class BucketMovesTest {
 
   @Test
   void aBucketMovesWithoutTheListingOfItsAccount() throws Exception {
-    cluster.faults.put("a", new Failure(Failure.Kind.UNAVAILABLE));
+    cluster.faults.put("a", Failure.unavailable("a fault of the test"));
     proxy().begin(BUCKET);
     await(BUCKET, Job::isComplete);
     assertThat(cluster.places).containsOnlyKeys(BODIES);
@@ -214,7 +215,7 @@ class BucketMovesTest {
     own.beforeReplacing =
         () -> {
           if (isStored.getAsBoolean()) {
-            throw new Failure(Failure.Kind.UNAVAILABLE);
+            throw Failure.unavailable("a fault of the test");
           }
         };
     var classes =
@@ -347,7 +348,7 @@ class BucketMovesTest {
   @Test
   void aNotedBodyThatFailsKeepsItsNoteAndHoldsUpNoOther() throws Exception {
     isFinalized = true;
-    cluster.faults.put("a/b/big-bad", new Failure(Failure.Kind.INVALID));
+    cluster.faults.put("a/b/big-bad", new Failure(Failure.Plain.INVALID));
     defer("big-bad");
     defer("big-good");
     node.misplaced(ObjectPath.object("a", "b", "big-gone"), Timestamp.of(Instant.now()));
@@ -433,7 +434,7 @@ class BucketMovesTest {
 
   @Test
   void showsFailuresAndTriesThemAgainMuchLater() throws Exception {
-    cluster.faults.put("a/b/big1", new Failure(Failure.Kind.UNAVAILABLE));
+    cluster.faults.put("a/b/big1", Failure.unavailable("a fault of the test"));
     proxy().begin(BUCKET);
     await(BUCKET, job -> job.state() == Job.State.DONE);
     assertThat(node.progress(BUCKET).orElseThrow().failed()).isEqualTo(1);
@@ -465,7 +466,7 @@ class BucketMovesTest {
   void aClusterWithOneReplicatedPolicyLooksForNoJobs() throws Exception {
     own.isDown = true;
     assertThat(
-            new BucketMoves((container, most) -> own, ONE, object -> true, InstantSource.system())
+            new BucketMoves((container, most) -> own, ONE, object -> true, Timing.system())
                 .after(""))
         .isEmpty();
   }

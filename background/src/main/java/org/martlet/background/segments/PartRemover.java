@@ -32,6 +32,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.recon.ReplicationReport.KeptParts;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,7 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
       Backends backends,
       PartHolds holds,
       Iterable<LocalDevice<DeviceQueue<PartNote>>> devices,
-      InstantSource clock) {
+      Timing clock) {
     Workers workers = new Workers(config.concurrency());
     PartStore store = new ClusterParts(backends, holds, new TimestampSource(clock), workers);
     return new PartRemover(
@@ -103,7 +104,7 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
                     backends.cluster().place(record.path(), record.policy()).primaries(),
                     device.isIt()::test)
                 : -1,
-        new Pace(holds.grace(), Ticker.systemTicker(), workers),
+        new Pace(holds.grace(), clock.ticker(), workers),
         devices,
         clock);
   }

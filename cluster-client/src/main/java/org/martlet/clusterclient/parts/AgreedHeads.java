@@ -39,7 +39,7 @@ public final class AgreedHeads {
   public BackendAnswer answer(Ledger.Name name, VersionId version, Timestamp now)
       throws InterruptedException, Refusal {
     if (!cluster.policies().contains(name.policy())) {
-      throw new Refusal(Refusal.Reason.UNAVAILABLE);
+      throw Refusal.unavailable("the manifest's storage policy is unknown");
     }
     Headers selection = Selection.ALL.withVersion(Optional.of(version)).encode(now, true);
     selection.set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
@@ -51,6 +51,6 @@ public final class AgreedHeads {
     agreed.ifPresent(BackendAnswer::discard);
     return agreed
         .filter(answer -> answer.isSuccess() || answer.status() == 404)
-        .orElseThrow(() -> new Refusal(Refusal.Reason.UNAVAILABLE));
+        .orElseThrow(() -> Refusal.unavailable("no majority agrees on the manifest"));
   }
 }

@@ -2,7 +2,6 @@ package org.martlet.control.status;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ final class PartsSurvey {
   Optional<Map<String, AccountSurvey.Account>> accounts() {
     try {
       return Optional.of(
-          new AccountSurvey(nodes.cluster(), InstantSource.system()).stored(nodes, asked, end));
+          new AccountSurvey(nodes.cluster(), nodes.cluster().timing()).stored(nodes, asked, end));
     } catch (IOException unknown) {
       return Optional.empty();
     }
@@ -161,7 +160,7 @@ final class PartsSurvey {
   private Response list(ObjectPath path, String query) {
     Response response = System.nanoTime() - end < 0 ? nodes.list(path, query, asked) : null;
     if (response == null || !(response.isSuccess() || response.status() == 404)) {
-      throw new Failure(Failure.Kind.UNAVAILABLE);
+      throw Failure.unavailable("a listing of parts was not read in time");
     }
     return response;
   }

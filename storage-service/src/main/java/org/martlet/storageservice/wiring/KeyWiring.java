@@ -1,6 +1,5 @@
 package org.martlet.storageservice.wiring;
 
-import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.security.SecureRandom;
 import java.util.Comparator;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterView;
+import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.clusterclient.backend.RepairHints;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
@@ -26,7 +26,11 @@ import org.martlet.storageservice.scope.EncryptionConfig;
 ///
 /// @param hints learns about changes that devices missed
 record KeyWiring(
-    ClusterSettings cluster, ServiceEnvironment process, BackendConfig backend, RepairHints hints) {
+    ClusterSettings cluster,
+    ServiceEnvironment process,
+    BackendConfig backend,
+    RepairHints hints,
+    DeviceAnswers answers) {
   private static final String ACCOUNT = StorageService.ENCRYPTION_ACCOUNT;
   static final String KEYS = "keys";
 
@@ -52,7 +56,7 @@ record KeyWiring(
         new KeyServices.Environment(
             name,
             process.clock(),
-            Ticker.systemTicker(),
+            cluster.timing().ticker(),
             new SecureRandom(),
             task -> Thread.ofVirtual().name("scope-key").start(task),
             process.meters()));
@@ -68,7 +72,8 @@ record KeyWiring(
             usual.signature(),
             usual.reclaimAge(),
             usual.erasureTimes(),
-            usual.topology());
+            usual.topology(),
+            usual.timing());
     return StorageService.over(
             ServiceSettings.DEFAULT,
             new ClusterSettings(
@@ -83,6 +88,7 @@ record KeyWiring(
                 new SimpleMeterRegistry()),
             backend,
             hints,
+            answers,
             Optional.empty())
         .own();
   }
