@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,9 +36,9 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.LostPartFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Origin;
-import org.martlet.storageservice.container.SegmentFailure;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.large.StaticLargeObjects;
 import org.martlet.storageservice.object.Found;
@@ -179,7 +180,7 @@ class LongDownloadsTest {
   }
 
   @Test
-  void asASegmentOfAnotherObjectItIsNotRefusedHalfway() throws Exception {
+  void asASegmentOfAnotherObjectItIsHeldAndOutlastsItsDeletion() throws Exception {
     uploads.keep(photo("intro"), "intro");
     ObjectPath both = photo("both");
     String text =
@@ -191,8 +192,18 @@ class LongDownloadsTest {
                 manifest.attributes().get(Attributes.SLO_ETAG));
     Headers attributes = Headers.of(Attributes.SLO_FLAG, "True").set(Attributes.SLO_SIZE, 50_005);
     uploads.memory.all.put(both, new MemoryObjects.Kept(attributes, text.getBytes(US_ASCII)));
-    Found found = layer(new SharedMemory(0)).read(caller, both, Reading.content());
+    List<String> held = new CopyOnWriteArrayList<>();
+    StaticLargeObjects.Holding holding =
+        (id, body) -> {
+          held.add(id);
+          uploads.memory.all.remove(FILM);
+          return body;
+        };
+    Found found =
+        new StaticLargeObjects(uploads.memory, new SharedMemory(0), holding)
+            .read(caller, both, Reading.content());
     assertThat(text(found)).isEqualTo("intro" + content);
+    assertThat(held).containsExactly(manifest.attributes().get(Attributes.UPLOAD_ID));
   }
 
   @Test
@@ -224,7 +235,7 @@ class LongDownloadsTest {
             .orElseThrow();
     own.keep(first, "x".repeat(own.memory.all.get(first).bytes().length));
     assertThatThrownBy(() -> layer.read(caller, FILM, Reading.content()))
-        .isInstanceOf(SegmentFailure.class);
+        .isInstanceOf(LostPartFailure.class);
   }
 
   private record User(String login) implements Caller {

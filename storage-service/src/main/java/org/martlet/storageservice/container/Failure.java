@@ -18,6 +18,7 @@ public sealed class Failure extends RuntimeException
         FragmentsAway,
         ImportFailure,
         KeyFailure,
+        LostPartFailure,
         MemoryFailure,
         SegmentFailure,
         SizeFailure,

@@ -12,6 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.LostPartFailure;
 import org.martlet.storageservice.container.SegmentFailure;
 
 /// Joins several bodies. The next ones are opened shortly before the current one ends, so that the
@@ -101,6 +102,9 @@ public final class SegmentsBody implements Body {
   public static Failure unopened(HttpFault fault) {
     if (fault.getCause() instanceof KeyFailure noKey) {
       return noKey;
+    }
+    if (fault.getCause() instanceof LostPartFailure lost) {
+      return lost;
     }
     boolean later =
         fault.getCause() instanceof Failure failure && failure.kind() == Failure.Kind.UNAVAILABLE;

@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.http.ByteRange;
@@ -42,10 +42,10 @@ final class PackedParts {
   /// Reads entries up to the end of a range, and keeps those within it.
   ///
   /// @param account has all the parts
-  /// @param fits whether there is memory for so many bytes in all
-  /// @return empty if they do not fit, or are not the parts of one upload
+  /// @param memory takes memory for so many bytes in all
+  /// @return empty if they are not the parts of one upload
   static Optional<PackedParts> of(
-      String account, StoredManifest.Entries all, ByteRange wanted, LongPredicate fits)
+      String account, StoredManifest.Entries all, ByteRange wanted, LongConsumer memory)
       throws HttpFault {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     ByteArrayDataOutput out = ByteStreams.newDataOutput(packed);
@@ -68,9 +68,7 @@ final class PackedParts {
       }
       stem = name.group(1);
       row.write(name, part, out);
-      if (!fits.test(packed.size())) {
-        return Optional.empty();
-      }
+      memory.accept(packed.size());
     }
     return Optional.of(new PackedParts(account, stem, start, packed.toByteArray()));
   }

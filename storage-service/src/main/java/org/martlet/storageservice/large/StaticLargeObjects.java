@@ -25,8 +25,10 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.LostPartFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SegmentFailure;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.join.RangesSource;
 import org.martlet.storageservice.join.SegmentsBody;
@@ -185,6 +187,9 @@ public final class StaticLargeObjects extends ObjectLayer {
     } catch (RuntimeException | InterruptedException e) {
       room.pieces.close();
       room.parts.close();
+      if (e instanceof SegmentFailure && isOfParts(found)) {
+        throw new LostPartFailure();
+      }
       throw e;
     }
   }
@@ -262,19 +267,18 @@ public final class StaticLargeObjects extends ObjectLayer {
   /// The memory of one download.
   ///
   /// @param isSegment whether the object is read as a segment of another. That one's response may
-  ///     have begun, so a refusal would break it off.
+  ///     have begun, so a refusal would break it off: it keeps its parts without a share.
   private record Room(SharedMemory.Part pieces, SharedMemory.Part parts, boolean isSegment) {
     /// Takes memory for packed parts of this size.
     ///
     /// @throws MemoryFailure if there is too little, and the download can still be refused
-    boolean fits(long bytes) {
+    void take(long bytes) {
       boolean fits = bytes <= UNCOUNTED || parts.resize(bytes - UNCOUNTED);
       if (!fits && !isSegment) {
         throw new MemoryFailure(
             "Too many objects with thousands of parts are being downloaded now:"
                 + " try again later, or ask for smaller ranges.");
       }
-      return fits;
     }
   }
 
@@ -423,7 +427,7 @@ public final class StaticLargeObjects extends ObjectLayer {
 
     private Optional<PackedParts> packed(StoredManifest stored, ByteRange span) {
       try {
-        return PackedParts.of(account(), stored.entries(), span, room::fits);
+        return PackedParts.of(account(), stored.entries(), span, room::take);
       } catch (HttpFault e) {
         throw SegmentsBody.unopened(e);
       }
