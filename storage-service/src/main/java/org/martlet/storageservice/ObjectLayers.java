@@ -9,6 +9,7 @@ import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ObjectLockProtocol;
 import org.martlet.clusterclient.parts.ClusterLedgers;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.model.ByteSize;
@@ -128,7 +129,8 @@ public record ObjectLayers(
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
     RacingWrites racing = new RacingWrites(access, cluster, store, writer, locks);
     PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
-    Objects linked = new SymlinkObjects(plain);
+    Objects linked =
+        new StampedCopies(new SymlinkObjects(plain), new CopyStamps(cluster, timestamps));
     Objects archiving = new VersionedWrites(linked, pages, access, classes(coding));
     DynamicLargeObjects dynamic =
         new DynamicLargeObjects(

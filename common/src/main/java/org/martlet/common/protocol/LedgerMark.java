@@ -85,7 +85,12 @@ public record LedgerMark(String upload, int policy, ObjectPath parts) {
     return ObjectPath.object(ACCOUNT, "uploads", upload);
   }
 
-  /// Ledgers are found by name. No listing has them.
+  /// The name of the tombstone that notes copies of references to an account's objects.
+  public static ObjectPath stampOf(String account) {
+    return ObjectPath.object(ACCOUNT, "copies", account);
+  }
+
+  /// Ledgers and stamps are found by name. No listing has them.
   public static boolean isLedger(ObjectPath path) {
     return path.account().equals(ACCOUNT);
   }

@@ -115,9 +115,14 @@ final class ObjectCopier {
       ObjectCopy.mustNotStayClear(source, access.writable(new SwiftCaller(request), to));
     }
     Headers told = answerHeaders(from, source.attributes(), wanted.attributes());
-    return copy.isManifest()
-        ? manifests.copy(request, to, wanted, source, told)
-        : ObjectUpload.created(copy.store(to, wanted), told);
+    if (!copy.isManifest()) {
+      return ObjectUpload.created(copy.store(to, wanted), told);
+    }
+    Response response = manifests.copy(request, to, wanted, source, told);
+    if (response.status() == 201) {
+      copy.noteCopy();
+    }
+    return response;
   }
 
   /// No header tells a policy about the encryption that a copy keeps.

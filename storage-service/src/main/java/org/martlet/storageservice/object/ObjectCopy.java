@@ -9,6 +9,7 @@ import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -182,10 +183,27 @@ public final class ObjectCopy implements AutoCloseable {
     return transfer(() -> objects.write(caller, to, copy, content));
   }
 
+  /// Ends a copy that was stored without [#transfer]. If the source refers to other objects, a scan
+  /// could otherwise miss both the copy and the source, which may be deleted next.
+  public void noteCopy() throws InterruptedException {
+    Headers stored = source.attributes();
+    boolean refers =
+        stored.contains(Attributes.SLO_FLAG)
+            || stored.contains(Attributes.SYMLINK_TARGET)
+            || !stored.getOr(Attributes.DLO_MANIFEST, "").isEmpty();
+    if (refers && !source.isJoined()) {
+      String own = source.path().account();
+      objects.copiedReference(
+          caller, Attributes.isMadeOfParts(stored) ? UploadNames.account(own) : own);
+    }
+  }
+
   /// Stores [#body] as something other than an object, such as a part of an upload.
   public <T> T transfer(Transfer<T> transfer) throws InterruptedException {
     try {
-      return transfer.run();
+      T result = transfer.run();
+      noteCopy();
+      return result;
     } catch (Failure failure) {
       throw switch (failure.kind()) {
         case CLIENT_GONE, CLIENT_TOO_SLOW, WRONG_DIGEST ->

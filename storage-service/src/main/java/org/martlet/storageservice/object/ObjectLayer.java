@@ -37,4 +37,9 @@ public abstract class ObjectLayer implements Objects {
       throws InterruptedException {
     return below.delete(caller, path, condition);
   }
+
+  @Override
+  public void copiedReference(Caller caller, String account) throws InterruptedException {
+    below.copiedReference(caller, account);
+  }
 }

@@ -114,6 +114,11 @@ public interface Objects {
     }
   }
 
+  /// Tells scans for unreferenced segments that a manifest or a link has been copied.
+  ///
+  /// @param account that of the objects to which it refers
+  default void copiedReference(Caller caller, String account) throws InterruptedException {}
+
   /// The result of a write.
   ///
   /// @param etag the body's MD5, in hexadecimal; with SSE-C other digits of that length
