@@ -68,10 +68,16 @@ class PartRemovalProbeIT {
             root,
             3,
             Map.of(
-                "MARTLET_CLUSTER__ERASURE__GRACE", GRACE.toSeconds() + " s",
-                "MARTLET_CLUSTER__ERASURE__COMMIT_WINDOW", "15 s",
-                "MARTLET_CLUSTER__ERASURE__SWEEP_INTERVAL", "10 s",
-                "MARTLET_REPLICATOR__EXPIRER__INTERVAL", "1 s"));
+                "MARTLET_CLUSTER__ERASURE__GRACE",
+                GRACE.toSeconds() + " s",
+                "MARTLET_CLUSTER__ERASURE__COMMIT_WINDOW",
+                "15 s",
+                "MARTLET_CLUSTER__ERASURE__KEEP_UNREFERENCED",
+                "0 s",
+                "MARTLET_CLUSTER__ERASURE__SWEEP_INTERVAL",
+                "10 s",
+                "MARTLET_REPLICATOR__EXPIRER__INTERVAL",
+                "1 s"));
     s3 =
         new Tenant(cluster.url(), "test")
             .s3Builder("test:tester", "testing")

@@ -67,8 +67,12 @@ class SegmentsIT {
   void aContainerLosesWhatNobodyRefersToIfItsOwnerWantsThat() throws Exception {
     Map<String, String> often =
         Map.of(
-            "MARTLET_REPLICATOR__SEGMENT_REMOVER__INTERVAL", "1 s",
-            "MARTLET_REPLICATOR__SEGMENT_REMOVER__UNREFERENCED_FOR", "0 s");
+            "MARTLET_REPLICATOR__SEGMENT_REMOVER__INTERVAL",
+            "1 s",
+            "MARTLET_CLUSTER__ERASURE__KEEP_UNREFERENCED",
+            "0 s",
+            "MARTLET_REPLICATOR__SEGMENT_REMOVER__UNREFERENCED_FOR",
+            "0 s");
     try (LocalCluster cluster = LocalCluster.up(directory.resolve("often"), often)) {
       SwiftClient client = cluster.client();
       for (String container : List.of("parts", "films", "others")) {

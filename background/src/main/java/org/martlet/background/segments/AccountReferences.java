@@ -16,6 +16,7 @@ import org.martlet.background.backend.Workers;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.remote.Remotes;
@@ -138,13 +139,19 @@ final class AccountReferences {
     }
   }
 
+  /// A deleted account counts, too: locks keep some of its objects for years.
+  ///
   /// @return the account's containers with uploads
   private Set<ObjectPath> readAccount(
       ObjectPath of, Instant since, Instant young, Predicate<ListedObject> wanted)
       throws ReplicaFault {
     Set<ObjectPath> listed = new HashSet<>();
     JoinedListing<String> listing =
-        new JoinedListing<>(backends, of, new Headers(), JoinedListing.CONTAINERS);
+        new JoinedListing<>(
+            backends,
+            of,
+            Headers.of(BackendHeaders.SHOW_DELETED, "true"),
+            JoinedListing.CONTAINERS);
     for (List<String> page = listing.page(); !page.isEmpty(); page = listing.page()) {
       for (String name : page) {
         ObjectPath container = ObjectPath.container(of.account(), name);

@@ -9,11 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Workers;
-import org.martlet.clusterclient.backend.BackendRequest;
-import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.model.ObjectPath;
@@ -36,7 +33,6 @@ final class ClusterParts implements PartStore {
   private final Backends backends;
   private final PaidCluster cluster;
   private final ReferenceReader reader;
-  private final MajorityPages pages;
 
   private final PartHolds holds;
   private final TimestampSource timestamps;
@@ -52,7 +48,7 @@ final class ClusterParts implements PartStore {
     this.backends = backends;
     this.cluster = new PaidCluster(backends, timestamps);
     this.reader = new ReferenceReader(backends, cluster);
-    this.pages = MajorityPages.strict(backends.cluster());
+
     this.holds = holds;
     this.timestamps = timestamps;
     this.workers = workers;
@@ -88,7 +84,8 @@ final class ClusterParts implements PartStore {
         ListingPart.first(PAGE).withPrefix(object).before(object + '\1').after(marker);
     ObjectPath bucket =
         ObjectPath.container(name.path().account(), String.valueOf(name.path().container()));
-    return page(bucket, name.policy(), part.query() + ListingPager.versionsAfter(id), row -> row);
+    return cluster.page(
+        bucket, name.policy(), part.query() + ListingPager.versionsAfter(id), row -> row);
   }
 
   private boolean isManifestOf(String upload, Ledger.Name name, ListedRow row) throws ReplicaFault {
@@ -107,28 +104,7 @@ final class ClusterParts implements PartStore {
 
   @Override
   public List<Part> list(LedgerMark mark, String after) throws ReplicaFault {
-    String prefix = mark.upload() + "/";
-    String query = ListingPart.first(PAGE).withPrefix(prefix).after(after).query();
-    return page(
-            mark.parts(),
-            mark.partsPolicy(),
-            query,
-            row -> new Part(row.name(), row.size(), row.modified()))
-        .stream()
-        .filter(part -> part.name().startsWith(prefix))
-        .toList();
-  }
-
-  /// Empty if there is no such container.
-  private <T> List<T> page(
-      ObjectPath container, int policy, String query, Function<ListedRow, T> form)
-      throws ReplicaFault {
-    backends.paid(PaidCluster.REQUESTS);
-    BackendRequest request =
-        BackendRequest.of("GET", container, Backends.ofPolicy(policy), PaidCluster.TRANSACTION)
-            .withQuery(query);
-    return PaidCluster.rows(
-        container, PaidCluster.about(container, () -> pages.read(request, false)), form);
+    return cluster.parts(mark, after);
   }
 
   @Override

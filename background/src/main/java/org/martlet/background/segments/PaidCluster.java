@@ -9,10 +9,12 @@ import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.Placement;
+import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.object.Target;
 import org.martlet.clusterclient.parts.AgreedHeads;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -24,11 +26,13 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.container.ListingPart;
 import tools.jackson.core.JacksonException;
 
 /// The requests of this package, within the budget and with the faults of a service. Only primaries
@@ -41,16 +45,19 @@ final class PaidCluster {
 
   static final String TRANSACTION = "txsegments";
 
+  private static final int PAGE = 1000;
   private static final int MAX_PAGE_BYTES = 32 << 20;
 
   private final Backends backends;
   private final AgreedHeads heads;
+  private final MajorityPages pages;
   private final PlainWriter writer;
   private final TimestampSource timestamps;
 
   PaidCluster(Backends backends, TimestampSource timestamps) {
     this.backends = backends;
     this.heads = new AgreedHeads(backends.cluster());
+    this.pages = MajorityPages.strict(backends.cluster());
     this.writer = new PlainWriter(backends.cluster(), timestamps, 1);
     this.timestamps = timestamps;
   }
@@ -80,6 +87,12 @@ final class PaidCluster {
     return about(name.path(), () -> heads.answer(name, version, timestamps.next()));
   }
 
+  /// See [CopyStamps#read].
+  Timestamp stamp(String account) throws ReplicaFault {
+    CopyStamps stamps = new CopyStamps(backends.paid(REQUESTS), timestamps);
+    return about(ObjectPath.account(account), () -> stamps.read(account));
+  }
+
   /// Asks one device, where a single replica is reason enough to keep something.
   ///
   /// @return a success, or 404
@@ -90,6 +103,30 @@ final class PaidCluster {
     BackendAnswer answer =
         backends.paid(1).members(placement).send(node, request.withHeaders(headers)).join();
     return usable(Backends.name(node.device()) + ": " + request.path(), answer);
+  }
+
+  /// See [PartStore#list].
+  List<PartStore.Part> parts(LedgerMark mark, String after) throws ReplicaFault {
+    String prefix = mark.upload() + "/";
+    String query = ListingPart.first(PAGE).withPrefix(prefix).after(after).query();
+    return page(
+            mark.parts(),
+            mark.partsPolicy(),
+            query,
+            row -> new PartStore.Part(row.name(), row.size(), row.modified()))
+        .stream()
+        .filter(part -> part.name().startsWith(prefix))
+        .toList();
+  }
+
+  /// Empty if there is no such container.
+  <T> List<T> page(ObjectPath container, int policy, String query, Function<ListedRow, T> form)
+      throws ReplicaFault {
+    backends.paid(REQUESTS);
+    BackendRequest request =
+        BackendRequest.of("GET", container, Backends.ofPolicy(policy), TRANSACTION)
+            .withQuery(query);
+    return rows(container, about(container, () -> pages.read(request, false)), form);
   }
 
   /// The rows of a page; none if there is no such listing.

@@ -1,22 +1,31 @@
 package org.martlet.background.segments;
 
+import com.google.common.collect.Comparators;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.ContainerSource;
+import org.martlet.common.device.Probation;
+import org.martlet.common.device.Probations;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
@@ -24,9 +33,9 @@ import org.martlet.common.work.Page;
 
 /// Removes unreferenced segments of large objects from containers whose owners want this.
 ///
-/// A segment is removed only if two passes, a day apart, have found it unreferenced, and no pass
-/// between them has found a reference. The first primary of a container does the work: a scan needs
-/// all of them anyway.
+/// A segment is removed only if two passes, a week apart, have found it unreferenced, and no pass
+/// between them has found a reference. Where disks refuse writes, a day is enough. The first
+/// primary of a container does the work, and keeps its [Probation]: a scan needs all of them.
 ///
 /// The [PartRemover] frees the parts of multipart uploads. This service checks their containers
 /// once in [#PASSES_FOR_A_CHECK] passes, and in each pass only if they have older data.
@@ -35,8 +44,7 @@ import org.martlet.common.work.Page;
 ///   than [AccountReferences#MOST_NAMES] objects together, it reads the account once for each group
 ///   with fewer.
 /// - Memory: the names of at most [#MAX_CONTAINERS] containers per device (the others count as
-///   left); 8 bytes for each unreferenced segment, which are lost with the process, so that the day
-///   begins again; and one [SegmentScan].
+///   left); 8 bytes for each unreferenced segment; and one [SegmentScan].
 /// - Threads: [#pass] one at a time; it blocks.
 public final class SegmentRemover extends DeviceService<ContainerSource> {
   private static final int PAGE = 1000;
@@ -47,26 +55,39 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
   private final Backends backends;
   private final PartScans parts;
 
-  /// The findings of earlier passes, by container.
-  private final Map<ObjectPath, FoundSegments> before = new HashMap<>();
+  private final Duration keep;
+  private final Function<String, Probations> openProbations;
 
-  /// The containers for which this node does the work, by device, from the last answer.
-  private final Map<String, Set<ObjectPath>> byDevice = new HashMap<>();
+  /// The work of one device.
+  ///
+  /// @param containers those of its last answer, each with the period of its last scan
+  private record Share(Probations probations, Map<ObjectPath, Long> containers) {}
+
+  private final Map<String, Share> byDevice = new HashMap<>();
+
+  /// Which device has each container of this pass.
+  private final Map<ObjectPath, Share> shares = new HashMap<>();
 
   /// The containers of this pass, by account.
   private final Map<String, List<ObjectPath>> due = new TreeMap<>();
 
+  /// @param keep how long unreferenced segments stay while there is room
   /// @param devices of this node with containers
+  /// @param probations by the name of a device
   public SegmentRemover(
       SegmentRemoverConfig config,
+      Duration keep,
       Backends backends,
       PartScans parts,
       Iterable<LocalDevice<ContainerSource>> devices,
+      Function<String, Probations> probations,
       InstantSource clock) {
     super("segment-remover", config.interval(), devices, clock);
     this.config = config;
     this.backends = backends;
     this.parts = parts;
+    this.keep = Comparators.max(keep, config.unreferencedFor());
+    this.openProbations = probations;
   }
 
   @Override
@@ -83,8 +104,16 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
             }
           }
         });
-    byDevice.put(device.name(), containers);
+    Share share =
+        byDevice.computeIfAbsent(
+            device.name(), name -> new Share(openProbations.apply(name), new HashMap<>()));
+    // For all others, the option or the container is gone, or another device does the work now.
+    share.containers.keySet().retainAll(containers);
+    Set<String> scans = containers.stream().map(SegmentRemover::scanOf).collect(Collectors.toSet());
+    share.probations.retain(scans::contains);
     for (ObjectPath container : containers) {
+      share.containers.putIfAbsent(container, period(container, 2));
+      shares.put(container, share);
       due.computeIfAbsent(container.account(), account -> new ArrayList<>()).add(container);
     }
   }
@@ -96,8 +125,6 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
 
   @Override
   protected void finish() {
-    // For all others, the option or the container is gone, or another device does the work now.
-    before.keySet().removeIf(path -> byDevice.values().stream().noneMatch(s -> s.contains(path)));
     due.forEach(
         (account, paths) -> {
           for (List<SegmentContainer> group : groups(wanted(due(paths)))) {
@@ -109,6 +136,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
           }
         });
     due.clear();
+    shares.clear();
   }
 
   /// The containers that this pass scans.
@@ -128,13 +156,34 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
     return scanned;
   }
 
-  /// The calendar decides, so that restarts do not put a check off. It has two passes for each
-  /// account, since passes drift, and goes on while it finds something.
+  /// A check is due once in each period, and goes on while it finds something.
   private boolean isChecked(ObjectPath container) {
-    long pass = clock().millis() / Math.max(1, config.interval().toMillis());
-    @Nullable FoundSegments earlier = before.get(container);
-    return Math.floorMod(pass + container.account().hashCode(), PASSES_FOR_A_CHECK) < 2
-        || (earlier != null && !earlier.isEmpty());
+    return !Objects.equals(share(container).containers.get(container), period(container, 0))
+        || !probation(container).isEmpty();
+  }
+
+  /// The calendar decides, so that restarts do not put a check off. A process that starts looks two
+  /// passes back, since passes drift.
+  private long period(ObjectPath container, int passesAgo) {
+    long pass = clock().millis() / Math.max(1, config.interval().toMillis()) - passesAgo;
+    return Math.floorDiv(pass + container.account().hashCode(), PASSES_FOR_A_CHECK);
+  }
+
+  private Share share(ObjectPath container) {
+    return Objects.requireNonNull(shares.get(container));
+  }
+
+  private Probation probation(ObjectPath container) {
+    return share(container).probations.of(scanOf(container));
+  }
+
+  private static String scanOf(ObjectPath container) {
+    return Md5.hex(container.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// A segment that is changed waits anew.
+  private static String nameOf(SegmentScan.Segment segment) {
+    return segment.modified().internal() + "/" + segment.name();
   }
 
   /// Whether a download uses a part. Segments come in the order of their names, so the last answer
@@ -166,7 +215,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
       try {
         Optional<SegmentContainer> found = SegmentContainer.of(backends, path);
         if (found.isEmpty() || !found.get().isCleared()) {
-          before.remove(path);
+          share(path).probations.retain(Predicate.not(scanOf(path)::equals));
         } else if (found.get().keepsVersions()) {
           progress().left();
         } else {
@@ -203,41 +252,33 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
   private void clear(List<SegmentContainer> group) throws ReplicaFault {
     progress().endIfPaused();
     Instant now = clock().instant();
-    Instant written = now.minus(config.unreferencedFor());
-    Map<ObjectPath, FoundSegments> found = new HashMap<>();
-    group.forEach(container -> found.put(container.path(), new FoundSegments(now)));
     SegmentScan scan = new SegmentScan(backends, group, config.concurrency(), clock());
-    scan.find(
-        written,
+    Predicate<SegmentScan.Segment> hasWaited =
         segment ->
-            found
-                .computeIfAbsent(segment.container(), path -> new FoundSegments(now))
-                .add(segment));
-    Map<ObjectPath, Predicate<SegmentScan.Segment>> known = new HashMap<>();
-    found.forEach(
-        (path, segments) -> {
-          @Nullable FoundSegments earlier = before.get(path);
-          if (earlier != null && earlier.at().isAfter(written)) {
-            before.put(path, earlier.andIn(segments));
-          } else if (earlier == null || earlier.isEmpty() || segments.isEmpty()) {
-            before.put(path, segments);
-          } else {
-            known.put(path, earlier.known());
+            probation(segment.container())
+                .waitsSince(
+                    nameOf(segment), now.minus(scan.hasRoom() ? keep : config.unreferencedFor()));
+    Set<ObjectPath> ripe = new HashSet<>();
+    scan.find(
+        now.minus(config.unreferencedFor()),
+        segment -> {
+          probation(segment.container()).suspect(nameOf(segment));
+          if (hasWaited.test(segment)) {
+            ripe.add(segment.container());
           }
         });
-    if (known.isEmpty()) {
+    for (SegmentContainer container : group) {
+      ObjectPath path = container.path();
+      probation(path).endRound(clock().instant());
+      share(path).containers.put(path, period(path, 0));
+    }
+    if (ripe.isEmpty()) {
       return;
     }
     progress().endIfPaused();
     // The scan may have taken long, and owners may have changed their minds.
-    List<SegmentContainer> still = wanted(known.keySet());
-    Predicate<SegmentScan.Segment> isKnown =
-        segment -> known.getOrDefault(segment.container(), other -> false).test(segment);
-    SegmentScan.Removed removed = scan.remove(still, isKnown.and(held().negate()));
+    SegmentScan.Removed removed = scan.remove(wanted(ripe), hasWaited.and(held().negate()));
     progress().done(removed.segments());
     progress().left(removed.left());
-    for (SegmentContainer container : still) {
-      before.put(container.path(), found.getOrDefault(container.path(), new FoundSegments(now)));
-    }
   }
 }

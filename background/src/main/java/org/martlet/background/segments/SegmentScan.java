@@ -1,15 +1,19 @@
 package org.martlet.background.segments;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Workers;
+import org.martlet.background.segments.ScannedLedgers.Upload;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -28,15 +32,16 @@ import org.martlet.common.runtime.TimestampSource;
 /// in the same folder stay, too, because an upload may take longer than that.
 ///
 /// Parts of uploads are in an account of their own; [AccountReferences] explains the references to
-/// them.
+/// them, and [ScannedLedgers] has the last word.
 ///
 /// - Errors: [ReplicaFault] if anything that may refer to a segment cannot be read. With incomplete
 ///   knowledge, nothing is removed.
+/// - Renames: a reading counts only if no manifest or link was copied during it.
 /// - Races: before it removes each [#BATCH], it reads the manifests that were written since the
 ///   scan began. A segment that was written again stays. One gap remains: a manifest that begins to
 ///   use an old segment in the seconds between that reading and the removal.
 /// - Cost: it reads the account once for all containers, and its new objects once for each batch.
-///   Clients cannot make new references to parts, so one further reading serves all their batches.
+///   Clients can only copy references to parts, so one further reading serves all their batches.
 /// - Memory: 32 MiB for any number of references, and one batch of names. If the containers have
 ///   more than [AccountReferences#MOST_NAMES] objects together, some unreferenced segments count as
 ///   referenced; the next scan misses others.
@@ -45,6 +50,9 @@ public final class SegmentScan {
   /// How many segments to remove before it reads new manifests again.
   private static final int BATCH = 5_000;
 
+  /// How often a reading begins at most.
+  private static final int READINGS = 3;
+
   /// Rows of manifests may reach listings late, and clocks may differ.
   private static final Duration LATE = Duration.ofHours(1);
 
@@ -52,11 +60,13 @@ public final class SegmentScan {
   private final List<SegmentContainer> containers;
   private final AccountReferences references;
   private final PaidCluster cluster;
+  private final ScannedLedgers ledgers;
   private final Workers workers;
   private final InstantSource clock;
   private Instant readFrom = Instant.MIN;
   private Instant before = Instant.MIN;
   private boolean isComplete;
+  private Crowding crowding = Crowding.NONE;
 
   /// @param containers of one account, at least one
   SegmentScan(
@@ -65,6 +75,7 @@ public final class SegmentScan {
     this.containers = List.copyOf(containers);
     this.workers = new Workers(concurrency);
     this.cluster = new PaidCluster(backends, new TimestampSource(clock));
+    this.ledgers = new ScannedLedgers(backends, cluster, clock);
     this.references = new AccountReferences(backends, cluster, containers, workers);
     this.clock = clock;
   }
@@ -119,23 +130,8 @@ public final class SegmentScan {
   public void find(Instant written, Visitor visitor) throws ReplicaFault {
     before = written;
     readFrom = clock.instant().minus(LATE);
-    references.read(Instant.MIN, before, ListedObject::isManifest);
-    if (!isAnyUnreferenced()) {
+    if (!undisturbed(this::readAll)) {
       return;
-    }
-    if (!references.areToParts()) {
-      // Listings do not show dynamic large objects, so this reads every object. It comes last,
-      // because it costs most.
-      references.read(Instant.MIN, before, row -> !row.isManifest());
-    }
-    switch (Crowding.of(backends)) {
-      case NONE -> {}
-      case OVERWRITES -> references.readBehindFailedWrites(before);
-      case DELETIONS ->
-          throw new ReplicaFault(
-              ReplicaFault.Kind.FULL,
-              "several disks are too full even for deletions, so listings may lack large objects"
-                  + " that still exist: make room on the disks that martlet status names");
     }
     isComplete = true;
     for (SegmentContainer container : containers) {
@@ -144,6 +140,59 @@ public final class SegmentScan {
         page.forEach(visitor::segment);
       }
     }
+  }
+
+  /// Whether the disks took all writes during [#find].
+  boolean hasRoom() {
+    return crowding == Crowding.NONE;
+  }
+
+  private interface Reading {
+    /// @return false if it has met a reference to every segment in question
+    boolean run() throws ReplicaFault;
+  }
+
+  /// Repeats a reading until no reference can have moved past it, or that no longer matters.
+  @CanIgnoreReturnValue
+  private boolean undisturbed(Reading reading) throws ReplicaFault {
+    for (int i = 0; i < READINGS; i++) {
+      Timestamp began = Timestamp.of(clock.instant());
+      Timestamp stamp = cluster.stamp(account());
+      if (!reading.run()) {
+        return false;
+      }
+      // During a very long reading, a stamp can come and be reclaimed.
+      if (stamp.equals(cluster.stamp(account()))
+          && began.isAfter(backends.cluster().reclaimedBefore())) {
+        return true;
+      }
+    }
+    throw new ReplicaFault(
+        ReplicaFault.Kind.UNAVAILABLE,
+        "large objects or symlinks were renamed or copied during each reading of the account");
+  }
+
+  private boolean readAll() throws ReplicaFault {
+    references.read(Instant.MIN, before, ListedObject::isManifest);
+    if (!isAnyUnreferenced()) {
+      return false;
+    }
+    if (!references.areToParts()) {
+      // Listings do not show dynamic large objects, so this reads every object. It comes last,
+      // because it costs most.
+      references.read(Instant.MIN, before, row -> !row.isManifest());
+    }
+    crowding = Crowding.of(backends);
+    switch (crowding) {
+      case NONE -> {}
+      case OVERWRITES -> references.readBehindFailedWrites(before);
+      case DELETIONS ->
+          throw new ReplicaFault(
+              ReplicaFault.Kind.FULL,
+              "several disks are too full even for deletions, so listings may lack large objects"
+                  + " that still exist: make room on the disks that martlet status names");
+    }
+    return true;
   }
 
   private boolean isAnyUnreferenced() throws ReplicaFault {
@@ -204,14 +253,26 @@ public final class SegmentScan {
     if (!references.areToParts() || !tally.hasReadAgain) {
       Instant since = readFrom;
       readFrom = clock.instant().minus(LATE);
-      references.read(since, before, row -> true);
+      undisturbed(
+          () -> {
+            references.read(since, before, row -> true);
+            return true;
+          });
       tally.hasReadAgain = true;
     }
     batch.removeIf(segment -> references.know(segment.container(), segment.name()));
+    Set<Upload> kept = ConcurrentHashMap.newKeySet();
+    workers.eachOrFault(
+        Upload.all(batch),
+        upload -> {
+          if (!ledgers.release(upload, part -> references.know(upload.parts(), part))) {
+            kept.add(upload);
+          }
+        });
     workers.eachOrFault(
         batch,
         segment -> {
-          if (remove(segment)) {
+          if (Upload.of(segment).filter(kept::contains).isEmpty() && remove(segment)) {
             tally.segments.incrementAndGet();
             tally.bytes.addAndGet(segment.bytes);
           } else {
@@ -267,12 +328,27 @@ public final class SegmentScan {
                 .filter(row -> !references.know(container.path(), row.name()))
                 .map(this::segment)
                 .toList();
+        found = withoutUploadsInUse(found);
         if (!found.isEmpty()) {
           return found;
         }
         page = listing.page();
       }
       return found;
+    }
+
+    private List<Segment> withoutUploadsInUse(List<Segment> segments) throws ReplicaFault {
+      Set<Upload> used = ConcurrentHashMap.newKeySet();
+      workers.eachOrFault(
+          Upload.all(segments),
+          upload -> {
+            if (ledgers.isInUse(upload)) {
+              used.add(upload);
+            }
+          });
+      return segments.stream()
+          .filter(each -> Upload.of(each).filter(used::contains).isEmpty())
+          .toList();
     }
 
     private Segment segment(ListedObject row) {

@@ -26,7 +26,7 @@ import org.martlet.common.work.Page;
 
 /// Scans all containers of parts now, for an operator who cannot wait for the [SegmentRemover].
 ///
-/// Holds take the place of that service's day. An account is read; the time of grace passes, after
+/// Holds take the place of that service's week. An account is read; the time of grace passes, after
 /// which every request that was under way has ended or has a hold; the holds are asked for; and the
 /// account is read again, which finds what those requests have written.
 ///

@@ -73,7 +73,7 @@ final class AllParts implements WaitingParts.Listener {
     return removed.left();
   }
 
-  /// An object whose row is late would look deleted. The service's day covers that; a minute not.
+  /// An object whose row is late would look deleted. The service's week covers that; a minute not.
   private void mustHaveCurrentListings() {
     List<Endpoint> servers =
         cluster.objectServerRings().stream()

@@ -8,15 +8,24 @@ import java.time.Duration;
 /// @param grace the time between the two denials after which a fragment goes
 /// @param sweepInterval the pause between two scans of all fragments of a device
 /// @param sweepIntervalMax up to which that pause grows on a device with many fragments
+/// @param keepUnreferenced how long scans keep fragments, parts and segments while there is room
 public record ErasureTimes(
-    Duration commitWindow, Duration grace, Duration sweepInterval, Duration sweepIntervalMax) {
+    Duration commitWindow,
+    Duration grace,
+    Duration sweepInterval,
+    Duration sweepIntervalMax,
+    Duration keepUnreferenced) {
   public static final ErasureTimes DEFAULT =
       new ErasureTimes(
-          Duration.ofMinutes(5), Duration.ofMinutes(1), Duration.ofDays(1), Duration.ofDays(30));
+          Duration.ofMinutes(5),
+          Duration.ofMinutes(1),
+          Duration.ofDays(1),
+          Duration.ofDays(30),
+          Duration.ofDays(7));
 
-  /// With a pause that does not grow.
+  /// With a pause that does not grow, and scans that keep nothing.
   public ErasureTimes(Duration commitWindow, Duration grace, Duration sweepInterval) {
-    this(commitWindow, grace, sweepInterval, sweepInterval);
+    this(commitWindow, grace, sweepInterval, sweepInterval, Duration.ZERO);
   }
 
   public ErasureTimes {
@@ -24,6 +33,9 @@ public record ErasureTimes(
     check("grace", grace);
     check("sweep_interval", sweepInterval);
     check("sweep_interval_max", sweepIntervalMax);
+    if (!keepUnreferenced.isZero()) {
+      check("keep_unreferenced", keepUnreferenced);
+    }
   }
 
   /// How long a denial justifies an order to drop, from the start of its round.

@@ -92,7 +92,8 @@ public record ClusterConfig(
         table.duration("commit_window", usual.commitWindow()),
         table.duration("grace", usual.grace()),
         interval.orElse(usual.sweepInterval()),
-        table.duration("sweep_interval_max", interval.orElse(usual.sweepIntervalMax())));
+        table.duration("sweep_interval_max", interval.orElse(usual.sweepIntervalMax())),
+        table.duration("keep_unreferenced", usual.keepUnreferenced()));
   }
 
   /// The table `[cluster]`.

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceHost;
+import org.martlet.common.device.Probations;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.FatalErrors;
@@ -100,6 +101,11 @@ public final class DeviceWatch implements AutoCloseable {
   /// A view of the names of all devices, whether they are open or not.
   public Collection<String> names() {
     return taken;
+  }
+
+  /// Where a scan notes on a device what it has found unreferenced.
+  public Probations probations(String device, String kind) {
+    return new Probations(disk, devices.root().resolve(device), kind);
   }
 
   /// Reads what the devices know of each other, and asks the witnesses. This comes first.

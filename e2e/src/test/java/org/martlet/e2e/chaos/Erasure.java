@@ -34,6 +34,7 @@ record Erasure(int policy, Scheme scheme, int windowSeconds, int graceSeconds) {
         commit_window = "%1$d s"
         grace = "%2$d s"
         sweep_interval = "%2$d s"
+        keep_unreferenced = "0 s"
         """
         .formatted(windowSeconds, graceSeconds);
   }

@@ -51,6 +51,7 @@ final class MachineSettings {
     stretch.accept("CLUSTER__ERASURE__COMMIT_WINDOW", WINDOW_MILLIS);
     stretch.accept("CLUSTER__ERASURE__GRACE", 3_000);
     stretch.accept("CLUSTER__ERASURE__SWEEP_INTERVAL", 3_000);
+    keys.put("CLUSTER__ERASURE__KEEP_UNREFERENCED", "0 s");
     keys.put(
         "CLUSTER__CLUSTER__CONSISTENCY", options.consistency().name().toLowerCase(Locale.ROOT));
     // The first warning about a request must not be one of those that are left out.

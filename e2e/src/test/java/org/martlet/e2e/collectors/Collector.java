@@ -62,4 +62,9 @@ enum Collector {
   boolean awaitsHorizon() {
     return this == TOMBSTONES || this == DELETED_LISTINGS;
   }
+
+  /// Whether absence is its only evidence, so that it keeps what it finds for a week.
+  boolean keepsForAWeek() {
+    return this == PARTS_BY_SCAN || this == SEGMENTS || this == FRAGMENTS_BY_SCAN;
+  }
 }

@@ -41,8 +41,9 @@ import org.martlet.keymanager.KeyFile;
 /// 1. All writers store their objects, and the second site ends.
 /// 2. The services are paused, and each collector gets a decoy.
 /// 3. The cluster starts three days later, with short intervals. The decoys go, the services come
-///    to rest, and all bytes are read.
+///    to rest, and all bytes are read. The decoys of scans must stay.
 /// 4. The same follows two weeks later, when no ended import or mirror holds the tombstones.
+///    Scans now keep nothing, so that whatever they would ever remove is gone before the reading.
 @Tag("gate")
 class WritersAndCollectorsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -90,7 +91,11 @@ class WritersAndCollectorsIT {
 
   /// A process reads the holds, and looks for tombstones, a hundred times in this age.
   private static final Map<String, String> QUICK_RECLAIM =
-      Map.of("MARTLET_CLUSTER__DELETIONS__RECLAIM_AGE", "1 min");
+      Map.of(
+          "MARTLET_CLUSTER__DELETIONS__RECLAIM_AGE",
+          "1 min",
+          "MARTLET_CLUSTER__ERASURE__KEEP_UNREFERENCED",
+          "0 s");
 
   private record Planted(Collector collector, Policy policy, Decoy decoy) {
     @Override
@@ -116,9 +121,13 @@ class WritersAndCollectorsIT {
       }
       plantDecoys(cluster);
     }
-    Rest first = collectAndRead(data, 3, Map.of(), not(Collector::awaitsHorizon));
-    assertThat(first.unused()).as("services whose decoy another one has removed").isEmpty();
-    collectAndRead(data, 17, QUICK_RECLAIM, Collector::awaitsHorizon);
+    Predicate<Collector> late = each -> each.awaitsHorizon() || each.keepsForAWeek();
+    Rest first = collectAndRead(data, 3, Map.of(), not(late));
+    assertThat(first.unused())
+        .as("services that have removed nothing")
+        .containsExactly(Collector.SEGMENTS.service);
+    assertThat(collectAndRead(data, 17, QUICK_RECLAIM, late).unused())
+        .doesNotContain(Collector.SEGMENTS.service, Collector.FRAGMENTS_BY_SCAN.service);
   }
 
   private Path configure(String site) throws IOException {
@@ -183,6 +192,11 @@ class WritersAndCollectorsIT {
           () -> awaitNone("decoys that stay", () -> decoysLeft(backend, due)),
           () -> awaitNone("work that does not come to rest", rest::unrest),
           () -> assertThat(damage(cluster)).as("damaged objects, by writer").isEmpty());
+      for (Planted each : planted) {
+        if (each.collector().keepsForAWeek() && !due.test(each.collector())) {
+          assertThat(each.decoy().isThere(backend)).as("the decoy of %s waits", each).isTrue();
+        }
+      }
       return rest;
     }
   }

@@ -237,6 +237,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       DeviceWork work =
           sweeper.beside(
               device -> local(server, device).at(Priority.SERVICE),
+              server.devices(),
               device ->
                   begin(
                       server,
@@ -367,7 +368,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         Iterable<LocalDevice<ContainerSource>> cleared =
             devices(containers, HttpClearedContainers::new);
         PartScans parts = PartScans.over(backends, holds, runtime.clock());
-        made.add(new SegmentRemover(config.segments(), backends, parts, cleared, runtime.clock()));
+        made.add(
+            new SegmentRemover(
+                config.segments(),
+                cluster.erasureTimes().keepUnreferenced(),
+                backends,
+                parts,
+                cleared,
+                device -> containers.devices().probations(device, "segments"),
+                runtime.clock()));
         Iterable<LocalDevice<AgedSource>> aged = devices(containers, HttpAgedSource::new);
         made.add(
             new LifecycleExpirer(

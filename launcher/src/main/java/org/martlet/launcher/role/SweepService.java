@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import org.martlet.background.Gate;
 import org.martlet.background.Service;
 import org.martlet.background.ServiceStatus;
+import org.martlet.common.device.Probations;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.HttpBodyReferences;
@@ -27,6 +28,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Timing;
 import org.martlet.control.cluster.Cluster;
+import org.martlet.control.device.DeviceWatch;
 import org.martlet.control.device.DeviceWork;
 import org.martlet.replicator.sweep.HandoverCollector;
 import org.martlet.replicator.sweep.HttpHandoverReports;
@@ -127,10 +129,10 @@ final class SweepService implements Service {
   }
 
   /// Adds sweeping to the work on local devices.
-  DeviceWork beside(Function<String, DeviceCalls> local, DeviceWork other) {
+  DeviceWork beside(Function<String, DeviceCalls> local, DeviceWatch devices, DeviceWork other) {
     return device -> {
       DeviceWork.Begun begun = other.begin(device);
-      Runnable end = add(local.apply(device));
+      Runnable end = add(local.apply(device), devices.probations(device, "fragments"));
       return () -> {
         end.run();
         return begun.stop();
@@ -138,7 +140,7 @@ final class SweepService implements Service {
     };
   }
 
-  private Runnable add(DeviceCalls device) {
+  private Runnable add(DeviceCalls device, Probations probations) {
     List<StoragePolicy> all = policies.all();
     if (all.size() == 1 && all.getFirst().erasure().isEmpty()) {
       // All bodies are with their records.
@@ -148,6 +150,7 @@ final class SweepService implements Service {
         new HttpBodyReferences(device),
         fragments(device),
         ScanNotes.over(device),
+        probations,
         all.stream().map(StoragePolicy::index).toList());
   }
 

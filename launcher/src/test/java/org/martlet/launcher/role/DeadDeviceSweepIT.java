@@ -30,6 +30,7 @@ class DeadDeviceSweepIT extends NodeCase {
         commit_window = "5 s"
         grace = "1 s"
         sweep_interval = "1 s"
+        keep_unreferenced = "1 s"
         """,
         StandardOpenOption.APPEND);
     writeRing("object", 1, 4, 0, 1, 2);
@@ -61,6 +62,7 @@ class DeadDeviceSweepIT extends NodeCase {
     createDevice("d3");
     startServers();
     Waiting.await("the removal of the remains", () -> fragments() == 3);
+    assertThat(root.resolve("devices/d4/unreferenced")).as("where they have waited").exists();
     assertThat(get(C + "kept")).isEqualTo(LARGE);
   }
 

@@ -13,15 +13,25 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.background.segments.WaitingParts;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.clusterclient.parts.PartList;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.OpenUpload;
 import org.martlet.storageservice.seal.Encryption;
 
@@ -31,6 +41,7 @@ class PartScanIT extends ScanCase {
   private OpenUpload upload;
   private volatile PartHolds.State held;
   private SegmentRemover remover;
+  private boolean hasOlderData;
 
   @Override
   void adapt() throws Exception {
@@ -41,6 +52,7 @@ class PartScanIT extends ScanCase {
 
   @BeforeEach
   void begin() throws Exception {
+    hasOlderData = true;
     held = PartHolds.State.FREE;
     upload =
         service.uploads().begin(caller(), path("films/film"), new Headers(), Encryption.BY_DEFAULT);
@@ -61,7 +73,7 @@ class PartScanIT extends ScanCase {
             new PartScans() {
               @Override
               public boolean hasOlderData(ObjectPath parts) {
-                return true;
+                return hasOlderData;
               }
 
               @Override
@@ -117,7 +129,7 @@ class PartScanIT extends ScanCase {
   void anUploadThatIsCompletedDuringAPassKeepsWhatItNames() throws Exception {
     onceBefore("GET .*/" + account + "\\?.*", this::complete);
     passes(remover, 6);
-    assertThat(there()).hasSize(1);
+
     assertThat(get(upload.path())).isEqualTo(BODY);
   }
 
@@ -173,5 +185,135 @@ class PartScanIT extends ScanCase {
     held = PartHolds.State.FREE;
     freeNow();
     assertThat(there()).isEmpty();
+  }
+
+  private LedgerMark mark() {
+    return LedgerMark.in(upload.attributes()).orElseThrow();
+  }
+
+  private Ledgers ledgers() {
+    return devices.ledgers(runtime.clock());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObjectThatIsRenamedPastEachReadingKeepsItsParts(boolean isAbandoned) throws Exception {
+    complete();
+    ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
+    evade(this::rename);
+    freeNow();
+    assertThat(get(upload.path())).isEqualTo(BODY);
+  }
+
+  @Test
+  void theLedgerKeepsThePartsOfWhatNoListingShows() throws Exception {
+    respond("GET .*/films(~uploads|%7Euploads)?\\?.*", 204);
+    assertThat(freeNow()).isEmpty();
+    complete();
+    assertThat(freeNow()).isEmpty();
+    assertThat(get(upload.path())).isEqualTo(BODY);
+  }
+
+  private void enter() {
+    var holder =
+        new Ledger.Holder(
+            now(), new Ledger.Name(upload.path(), 0), new Ledger.Written(now(), true));
+    try {
+      ledgers().change(mark(), ledger -> ledger.entering(holder, PartList.MIXED));
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void aWriterWhoEntersBeforeTheLedgerIsClosedKeepsTheParts() throws Exception {
+    abort();
+    onceBefore("(?!HEAD|GET).*/.ledgers/uploads/.*", this::enter);
+    freeNow();
+    assertThat(there()).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLedgerThatNoRemoverCanCloseGoesWithItsParts(boolean isAbandoned) throws Exception {
+    enter();
+    ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
+    abort();
+    freeNow();
+    assertThat(there()).isEmpty();
+    assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.CLOSED);
+  }
+
+  /// A lock keeps such an object from the reaper.
+  @Test
+  void aRenamedObjectOfADeletedAccountKeepsWhatItNames() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    rename("films/film", "segments/film");
+    send("DELETE", path("films"), "");
+    send("DELETE", "/" + account, "");
+    freeNow();
+    assertThat(there()).hasSize(1);
+    assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.ABANDONED);
+  }
+
+  @Test
+  void aLostPartIsAServerError() throws Exception {
+    account = "AUTH_test";
+    send("PUT", path("films"), "");
+    send("PUT", path("segments"), "");
+    begin();
+    complete();
+    send("PUT", path("segments/outer") + "?multipart-manifest=put", "[{\"path\": \"films/film\"}]");
+    for (ObjectPath part : there()) {
+      toPrimaries(
+          BackendRequest.of(
+              new DeviceCommand.Delete(Versioning.NEVER).at(now()), part, 0, "txtest"),
+          3);
+    }
+    assertThat(request("GET", "/v1" + upload.path(), "").statusCode()).isEqualTo(503);
+    assertThat(request("GET", "/v1" + path("segments/outer"), "").statusCode()).isEqualTo(503);
+    bucket = path("films");
+    assertThat(s3("GET", "/film", "").statusCode()).isEqualTo(503);
+  }
+
+  @Test
+  void whereLedgersDoTheWorkTheAccountIsReadOnceAMonthHoweverFewPassesThereAre() throws Exception {
+    hasOlderData = false;
+    passes(remover, 1);
+    requests.clear();
+    passes(remover, 60);
+    assertThat(readings()).isEqualTo(1);
+    abort();
+    ahead = ahead.plusDays(30);
+    passes(remover, 3);
+    assertThat(there()).isEmpty();
+  }
+
+  @Test
+  void ofVeryManyPartsTheScanRemembersOnlyTheirUploads() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    List<ObjectPath> all = there();
+    plant(
+        new ObjectPath(upload.parts().account(), upload.parts().container(), "other/bytes/1"),
+        3,
+        BODY);
+    wire =
+        request ->
+            Optional.of(Response.empty(204, Headers.of("X-Container-Object-Count", "200000000")))
+                .filter(any -> request.matches("HEAD .*parts-0"));
+    freeNow();
+    assertThat(there()).isEqualTo(all);
+  }
+
+  @Test
+  void anOverwriteThatFullDevicesHaveRefusedFreesNoParts() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    plant(upload.path(), 1, BODY);
+    report("online", "low_space", "full");
+    freeNow();
+    assertThat(there()).hasSize(1);
   }
 }

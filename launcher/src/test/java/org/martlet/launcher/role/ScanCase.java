@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -31,6 +32,8 @@ import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.parts.AgreedHeads;
 import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.common.device.Probations;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -47,6 +50,7 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.common.work.Page;
 
 /// Scans for segments and parts on real servers. Each test has an account of its own, with the
@@ -54,12 +58,13 @@ import org.martlet.common.work.Page;
 abstract class ScanCase extends CopyCase {
   static final Duration HALF_A_DAY = Duration.ofHours(12);
 
-  /// Sees the method and target of each request of a scan, and may respond in place of the server.
+  /// Sees the method and target of each request of a scan, and may respond for the server.
   volatile Function<String, Optional<Response>> wire;
 
   final Queue<String> requests = new ConcurrentLinkedQueue<>();
   volatile Duration ahead;
   final InstantSource clock = () -> Instant.now().plus(this.ahead);
+  Duration keep;
   String account;
   Backends scanned;
 
@@ -74,6 +79,7 @@ abstract class ScanCase extends CopyCase {
   void newAccount() {
     wire = request -> Optional.empty();
     ahead = Duration.ZERO;
+    keep = Duration.ZERO;
     account = "AUTH_" + UUID.randomUUID();
     Duration patience = Duration.ofMinutes(1);
     scanned =
@@ -94,6 +100,10 @@ abstract class ScanCase extends CopyCase {
     public Call send(Endpoint to, Request request, Timeouts timeouts) {
       String line = request.method() + " " + request.target();
       requests.add(line);
+      if (line.matches("(PUT|POST) .*/replication/(record|merge)\\?.*policy=.*")) {
+        // On a slow host, read repair would spread what a test has left to one replica.
+        return new Answered(CompletableFuture.completedFuture(Response.empty(503)));
+      }
       return wire.apply(line)
           .<Call>map(response -> new Answered(CompletableFuture.completedFuture(response)))
           .orElseGet(() -> runtime.client().send(to, request, timeouts));
@@ -210,9 +220,11 @@ abstract class ScanCase extends CopyCase {
     ContainerSource source = (from, limit) -> Page.of(List.of(containers), Optional.empty());
     return new SegmentRemover(
         SegmentRemoverConfig.DEFAULT,
+        keep,
         scanned,
         parts,
         List.of(new LocalDevice<>(device, it -> it.device().equals(device), source)),
+        name -> new Probations(new RealDisk(), root.resolve("devices").resolve(name), account),
         clock);
   }
 
@@ -229,5 +241,51 @@ abstract class ScanCase extends CopyCase {
     return requests.stream()
         .filter(line -> line.contains("/" + account + "?") && !line.contains("marker="))
         .count();
+  }
+
+  /// Takes `films/film` out of the way of each reading: it is in `segments` while `films` is
+  /// listed, and back before `segments` is.
+  void evade(BiConsumer<String, String> move) {
+    AtomicBoolean isAway = new AtomicBoolean();
+    wire =
+        request -> {
+          if (request.contains(account + "/films?") && !isAway.getAndSet(true)) {
+            move.accept("films/film", "segments/film");
+          } else if (request.contains(account + "/segments?") && isAway.getAndSet(false)) {
+            move.accept("segments/film", "films/film");
+          }
+          return Optional.empty();
+        };
+  }
+
+  void rename(String from, String to) {
+    send("COPY", path(from), "", "X-Rename-To", to);
+    awaitRows();
+  }
+
+  /// A replica that is late would show the scan what the others no longer list.
+  void awaitRows() {
+    for (String container : List.of("films", "segments")) {
+      var members = devices.cluster().members(path(container));
+      var head = BackendRequest.of("HEAD", path(container), new Headers(), "txtest");
+      try {
+        Waiting.await(
+            "all rows",
+            () ->
+                members.inOrder().stream()
+                        .map(
+                            node ->
+                                members
+                                    .send(node, head)
+                                    .join()
+                                    .headers()
+                                    .get("X-Container-Object-Count"))
+                        .distinct()
+                        .count()
+                    == 1);
+      } catch (Exception e) {
+        throw new AssertionError(e);
+      }
+    }
   }
 }

@@ -15,6 +15,7 @@ import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.ListingAttributes;
 
 @Tag("repair")
@@ -50,7 +51,25 @@ class SegmentRemoverIT extends ScanCase {
   }
 
   @Test
-  void removesWhatADayAgoAlreadyNobodyReferredTo() {
+  void segmentsStayForAWeekThroughRestartsAndLeaveNoNote() throws Exception {
+    keep = ErasureTimes.DEFAULT.keepUnreferenced();
+    for (int i = 0; i < 14; i++) {
+      passes(on("d0", path("segments")), 1);
+    }
+    assertThat(there()).isEqualTo(ALL);
+    link("b");
+    passes(on("d0", path("segments")), 1);
+    assertThat(there()).containsExactly("a", "b");
+    passes(on("d0"), 1);
+    assertThat(root.resolve("devices/d0/unreferenced"))
+        .isDirectoryNotContaining("glob:**/" + account + "*");
+  }
+
+  @Test
+  void withoutRoomADayIsEnough() {
+    keep = ErasureTimes.DEFAULT.keepUnreferenced();
+    remover = on("d0", path("segments"));
+    report("online", "low_space", "low_space");
     passes(remover, 2);
     assertThat(there()).isEqualTo(ALL);
     passes(remover, 1);

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
@@ -125,5 +128,43 @@ class SegmentScanIT extends ScanCase {
     assertThat(found(scan)).isEqualTo(ALL);
     assertThatThrownBy(() -> scan.remove(segment -> true))
         .isInstanceOf(IllegalStateException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"static", "dynamic", "link"})
+  void whatIsRenamedOrCopiedPastEachReadingKeepsItsSegments(String kind) throws Exception {
+    switch (kind) {
+      case "static" -> manifest("films/film", "a/1");
+      case "dynamic" -> put("films/film", "X-Object-Manifest", "segments/a/1");
+      default -> send("PUT", path("films/film"), "", "X-Symlink-Target", "segments/a/1");
+    }
+    for (var move : List.<BiConsumer<String, String>>of(this::rename, this::copyAndDelete)) {
+      evade(move);
+      SegmentScan scan = scan();
+      assertThatThrownBy(() -> found(scan)).hasMessageContaining("renamed or copied");
+      assertThat(scan.remove(segment -> true).segments()).isZero();
+    }
+  }
+
+  private void copyAndDelete(String from, String to) {
+    send("COPY", path(from) + "?multipart-manifest=get&symlink=get", "", "Destination", to);
+    send("DELETE", path(from), "");
+    awaitRows();
+  }
+
+  @Test
+  void aVersionThatIsArchivedBehindTheReadingKeepsItsSegments() throws Exception {
+    send("PUT", path("archive"), "");
+    send("PUT", path("kept"), "", "X-History-Location", "archive");
+    manifest("kept/film", "a/1");
+    onceBefore("GET .*/films\\?.*", () -> put("kept/film"));
+    assertThat(found(scan())).containsExactly("a/2", "b/1", "ü/1");
+  }
+
+  @Test
+  void theObjectsOfADeletedAccountKeepTheirSegments() throws Exception {
+    manifest("films/film", "a/1");
+    send("DELETE", "/" + account, "");
+    assertThat(found(scan())).doesNotContain("a/1");
   }
 }

@@ -20,5 +20,6 @@ sealed interface Finding {
   /// All primaries of its record deny it.
   ///
   /// @param fingerprint equal in two rounds if body, ring and disks are the same
-  record Denied(long fingerprint) implements Finding {}
+  /// @param wasReplaced whether a primary has seen a later write take the record away
+  record Denied(long fingerprint, boolean wasReplaced) implements Finding {}
 }

@@ -45,6 +45,10 @@ record Hearing(
     return count(Verdict.NAMED) > 0;
   }
 
+  boolean wasSeenReplaced() {
+    return count(Verdict.REPLACED) > 0;
+  }
+
   /// Whether a majority has seen the record replaced. A copy of it that is still on its way from an
   /// earlier primary then loses every merge. The note must still be there: a repeated write can
   /// leave two versions with one body, and the note of the first is then taken.

@@ -34,7 +34,7 @@ record RemovalRule(Duration reclaimAge) {
       return Finding.Kept.IN_DOUBT;
     }
     return hearing.isReplaced() || hearing.isHandedOver()
-        ? new Finding.Denied(fingerprint.hash().asLong())
+        ? new Finding.Denied(fingerprint.hash().asLong(), hearing.wasSeenReplaced())
         : Finding.Kept.UNPROVEN;
   }
 

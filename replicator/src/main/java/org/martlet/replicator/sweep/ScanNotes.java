@@ -1,8 +1,13 @@
 package org.martlet.replicator.sweep;
 
+import java.util.Set;
 import org.martlet.common.fragment.LastScan;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.recon.DevicesReport;
 
 /// Where a device keeps the end of its last clean [Walk], so that a restart does not end the rest.
 public interface ScanNotes {
@@ -22,6 +27,11 @@ public interface ScanNotes {
 
   void ended(int policy) throws ReplicaFault;
 
+  /// Whether the device still takes bodies.
+  default boolean hasRoom() throws ReplicaFault {
+    return true;
+  }
+
   /// Those of a device, over HTTP.
   static ScanNotes over(DeviceCalls calls) {
     String path = "/replication/last-scan?policy=";
@@ -34,6 +44,17 @@ public interface ScanNotes {
       @Override
       public void ended(int policy) throws ReplicaFault {
         calls.post(path + policy, new byte[0], 0, DeviceCalls.Answer::headers);
+      }
+
+      @Override
+      public boolean hasRoom() throws ReplicaFault {
+        Response response =
+            calls.send(0, Request.withoutBody("GET", DevicesReport.PATH, new Headers()));
+        return calls
+            .decoded(response, 8 << 20, answer -> answer.json(DevicesReport.class))
+            .device(calls.device())
+            .filter(own -> Set.of("low_space", "full").contains(own.state()))
+            .isEmpty();
       }
     };
   }

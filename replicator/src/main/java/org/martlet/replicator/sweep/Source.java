@@ -2,6 +2,7 @@ package org.martlet.replicator.sweep;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.FragmentLists;
@@ -37,6 +38,11 @@ interface Source {
 
   /// Learns which suspects of a page a record names.
   default void named(List<Suspect> suspects) throws ReplicaFault {}
+
+  /// Those that stay for now, of suspects that were denied twice and whose end nobody has seen.
+  default Set<Suspect> spared(List<Suspect> absent) throws ReplicaFault {
+    return Set.of();
+  }
 
   /// Removes suspects of a page that were denied twice.
   ///

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.martlet.common.device.Probations;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.model.ObjectHash;
@@ -30,7 +32,7 @@ import org.martlet.replicator.sweep.Source.Page;
 ///
 /// It asks about pages of suspects, remembers the fingerprints of the denials, and asks about the
 /// same pages again after `grace`. What gets the same denial is garbage. Nothing of this is stored:
-/// after a restart, both rounds begin again.
+/// after a restart, both rounds begin again. A [Walk] spares what it finds for some days.
 ///
 /// - Bound: [#SUSPECTS_AT_ONCE] suspects and a page, and [#MAX_WAITING] fingerprints.
 /// - Threads: [#step] one at a time, and it blocks; the others any.
@@ -103,12 +105,20 @@ public final class Sweeper {
       BodyReferences references,
       DeviceFragments fragments,
       ScanNotes scans,
+      Probations probations,
       List<Integer> policies) {
     List<Source> sources = new ArrayList<>(new Notes(references, drops, pace, clock).sources());
     for (int policy : policies) {
       rests.computeIfAbsent(policy, any -> new RestCheck(cluster, policy, clock, nanos));
       sources.add(
-          new Walk(fragments, scans, policy, pace, clock, new ObjectHash(random.nextLong(), 0)));
+          new Walk(
+              fragments,
+              scans,
+              probations,
+              policy,
+              pace,
+              clock,
+              new ObjectHash(random.nextLong(), 0)));
     }
     List<Cursor> added =
         sources.stream().map(source -> new Cursor(source, pace, nanos.getAsLong())).toList();
@@ -232,13 +242,20 @@ public final class Sweeper {
       Function<Suspect, Finding> found,
       BooleanSupplier isValid)
       throws ReplicaFault {
-    List<Suspect> garbage =
+    List<Suspect> denied =
         suspects.stream().filter(each -> due.isConfirmedBy(found.apply(each))).toList();
+    List<Suspect> absent =
+        denied.stream()
+            .filter(each -> found.apply(each) instanceof Finding.Denied how && !how.wasReplaced())
+            .toList();
+    Set<Suspect> spared = due.cursor().source().spared(absent);
+    List<Suspect> garbage = denied.stream().filter(each -> !spared.contains(each)).toList();
     int gone =
         garbage.isEmpty() || !isValid.getAsBoolean()
             ? 0
             : due.cursor().source().remove(garbage, isValid);
     removed += gone;
+    int decided = gone + spared.size();
     // What others have removed meanwhile is not on the page any more.
     long stillSuspect =
         suspects.stream()
@@ -248,7 +265,7 @@ public final class Sweeper {
     due.cursor()
         .leftOpen(
             due.page(),
-            Math.clamp(stillSuspect - gone, 0, Math.max(0, due.denials().length - gone)));
+            Math.clamp(stillSuspect - decided, 0, Math.max(0, due.denials().length - decided)));
   }
 
   private void attempt(Waiting due, LocalWork work) {

@@ -6,13 +6,16 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.martlet.common.device.Probation;
+import org.martlet.common.device.Probations;
 import org.martlet.common.fragment.DeviceFragments;
 import org.martlet.common.fragment.DropResult;
 import org.martlet.common.fragment.FragmentName;
@@ -25,7 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// All fragments that a device has in one policy. The walk finds the garbage that has no note, and
-/// drops only the device's own fragments.
+/// drops only the device's own fragments. The absence of a record is all that it knows, so it keeps
+/// them for `keep_unreferenced` while the device has room.
 ///
 /// A lap that leaves some pages open is followed by laps over just these. Then the walk rests, the
 /// longer the more fragments there are, and also through a restart.
@@ -33,10 +37,14 @@ final class Walk implements Source {
   /// With more open pages than this, the next lap is a whole one.
   private static final int MAX_OPEN = 1000;
 
+  /// How much of a long lap's findings a restart can lose.
+  private static final Duration STORE_EVERY = Duration.ofHours(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(Walk.class);
 
   private final DeviceFragments device;
   private final ScanNotes notes;
+  private final Probations probations;
   private final int policy;
   private final SweepPace pace;
   private final InstantSource clock;
@@ -53,6 +61,7 @@ final class Walk implements Source {
   private long fragments;
 
   private Instant wholeLapEnded = Instant.MIN;
+  private Instant stored;
   private boolean hasReadNote;
   private boolean onlyRests;
   private Duration rest;
@@ -61,12 +70,15 @@ final class Walk implements Source {
   Walk(
       DeviceFragments device,
       ScanNotes notes,
+      Probations probations,
       int policy,
       SweepPace pace,
       InstantSource clock,
       ObjectHash start) {
     this.device = device;
     this.notes = notes;
+    this.probations = probations;
+    this.stored = clock.instant();
     this.policy = policy;
     this.pace = pace;
     this.clock = clock;
@@ -80,6 +92,9 @@ final class Walk implements Source {
     onlyRests = !hasReadNote && goesOnResting();
     if (onlyRests) {
       return new Page(List.of(), List::of, true);
+    }
+    if (Duration.between(stored, clock.instant()).abs().compareTo(STORE_EVERY) > 0) {
+      store();
     }
     if (!again.isEmpty()) {
       List<Suspect> suspects = again.getFirst().read();
@@ -127,11 +142,48 @@ final class Walk implements Source {
     Duration full = Comparators.max(pace.times().sweepInterval(), pace.restFor(fragments));
     rest = open.isEmpty() ? full : pace.earlyWalk();
     if (open.isEmpty()) {
+      probation().endRound(clock.instant());
       note();
     } else if (open.size() <= MAX_OPEN && clock.instant().isBefore(wholeLapEnded.plus(full))) {
       again.addAll(open);
     }
     open.clear();
+    store();
+  }
+
+  private Probation probation() {
+    return probations.of(Integer.toString(policy));
+  }
+
+  private void store() {
+    stored = clock.instant();
+    probation().store(stored);
+  }
+
+  @Override
+  public void named(List<Suspect> suspects) {
+    forget(suspects);
+  }
+
+  private void forget(List<Suspect> suspects) {
+    Probation probation = probation();
+    if (!probation.isEmpty()) {
+      suspects.forEach(each -> probation.forget(each.name().toString()));
+    }
+  }
+
+  @Override
+  public Set<Suspect> spared(List<Suspect> absent) throws ReplicaFault {
+    Duration keep = pace.times().keepUnreferenced();
+    if (absent.isEmpty() || keep.isZero() || !notes.hasRoom()) {
+      return Set.of();
+    }
+    Probation probation = probation();
+    Instant limit = clock.instant().minus(keep);
+    absent.forEach(each -> probation.suspect(each.name().toString()));
+    return absent.stream()
+        .filter(each -> !probation.waitsSince(each.name().toString(), limit))
+        .collect(Collectors.toSet());
   }
 
   private void note() {
@@ -155,7 +207,14 @@ final class Walk implements Source {
 
   @Override
   public int remove(List<Suspect> garbage, BooleanSupplier isValid) throws ReplicaFault {
-    return Collections.frequency(
-        device.dropGarbage(policy, garbage.stream().map(Suspect::name).toList()), DropResult.GONE);
+    List<DropResult> results =
+        device.dropGarbage(policy, garbage.stream().map(Suspect::name).toList());
+    List<Suspect> gone =
+        IntStream.range(0, results.size())
+            .filter(i -> results.get(i) == DropResult.GONE)
+            .mapToObj(garbage::get)
+            .toList();
+    forget(gone);
+    return gone.size();
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,6 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.martlet.common.device.Probations;
+import org.martlet.common.disk.CrashDisk;
+import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.fragment.BodyCheck;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.BodyReferences;
@@ -154,6 +158,7 @@ final class SimNode {
         toRecords.apply(device),
         toFragments.apply(device),
         ScanNotes.NONE,
+        new Probations(new CrashDisk(new PowerSwitch(), Path.of("/d")), Path.of("/d"), "fragments"),
         List.of(SimCluster.POLICY));
     loops.put("sweep", new Loop(sweeper::step));
   }

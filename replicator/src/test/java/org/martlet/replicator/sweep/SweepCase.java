@@ -1,5 +1,6 @@
 package org.martlet.replicator.sweep;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -12,6 +13,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.Probations;
+import org.martlet.common.disk.CrashDisk;
+import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
@@ -56,15 +61,25 @@ abstract class SweepCase {
               Duration.ofMinutes(5),
               Duration.ofMinutes(1),
               Duration.ofHours(1),
-              Duration.ofDays(30)),
+              Duration.ofDays(30),
+              keepUnreferenced()),
           Duration.ofHours(3));
   final Sweeper sweeper = new Sweeper(cluster, wall, nanos, random, Runnable::run);
-  final Runnable close = sweeper.add(local, local, ScanNotes.NONE, List.of(0));
+  final CrashDisk disk = new CrashDisk(new PowerSwitch(), Path.of("/d0", DeviceIdentity.FILE));
+  final Runnable close = sweeper.add(local, local, ScanNotes.NONE, probations(), List.of(0));
   int reportsAsked;
   private long sequence;
 
   SweepCase() {
     records.rested(records.current(), true);
+  }
+
+  Duration keepUnreferenced() {
+    return Duration.ZERO;
+  }
+
+  final Probations probations() {
+    return new Probations(disk, Path.of("/d0"), "fragments");
   }
 
   private Report report(Endpoint server, int policy) throws ReplicaFault {

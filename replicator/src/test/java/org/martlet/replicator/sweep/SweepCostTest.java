@@ -46,14 +46,14 @@ class SweepCostTest extends SweepCase {
   void aLargeDeviceRestsThroughARestartAndASmallOneDoesNot() {
     close.run();
     storeLive(15_000);
-    Runnable first = sweeper.add(local, local, notesOf(15_000), List.of(0));
+    Runnable first = sweeper.add(local, local, notesOf(15_000), probations(), List.of(0));
     assertThat(questionsIn(10 * MINUTE)).isEqualTo(15_000);
     first.run();
-    Runnable large = sweeper.add(local, local, notesOf(288_000), List.of(0));
+    Runnable large = sweeper.add(local, local, notesOf(288_000), probations(), List.of(0));
     assertThat(questionsIn(HOUR + 50 * MINUTE)).isZero();
     assertThat(questionsIn(20 * MINUTE)).isEqualTo(15_000);
     large.run();
-    sweeper.add(local, local, notesOf(15_000), List.of(0));
+    sweeper.add(local, local, notesOf(15_000), probations(), List.of(0));
     assertThat(questionsIn(10 * MINUTE)).isEqualTo(15_000);
   }
 

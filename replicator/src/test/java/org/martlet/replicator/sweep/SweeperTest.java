@@ -86,7 +86,7 @@ class SweeperTest extends SweepCase {
       case "clock" -> wall.advance(Duration.ofDays(1));
       default -> {
         close.run();
-        sweeper.add(local, local, ScanNotes.NONE, List.of(0));
+        sweeper.add(local, local, ScanNotes.NONE, probations(), List.of(0));
       }
     }
     assertThat(after(58)).isEqualTo(3);

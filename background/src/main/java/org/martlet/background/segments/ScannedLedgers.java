@@ -1,0 +1,118 @@
+package org.martlet.background.segments;
+
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.martlet.background.backend.Backends;
+import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.protocol.VersionId;
+
+/// The ledgers of the uploads whose parts a scan has found. Where there is one, it has the last
+/// word: parts go only after it has been closed, unless it was abandoned.
+///
+/// - Source: `docs/internals/part-removal.md`, "The scan".
+/// - Threads: any; blocks.
+final class ScannedLedgers {
+  private final Backends backends;
+  private final PaidCluster cluster;
+  private final Ledgers ledgers;
+
+  ScannedLedgers(Backends backends, PaidCluster cluster, InstantSource clock) {
+    this.backends = backends;
+    this.cluster = cluster;
+    this.ledgers = backends.ledgers(clock);
+  }
+
+  /// @param parts the container
+  record Upload(ObjectPath parts, String id) {
+    /// Empty if the segment belongs to no upload.
+    static Optional<Upload> of(SegmentScan.Segment segment) {
+      String id = UploadNames.uploadOfPart(segment.name());
+      return id.isEmpty() || UploadNames.policyOfParts(segment.container()).isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Upload(segment.container(), id));
+    }
+
+    static List<Upload> all(List<SegmentScan.Segment> segments) {
+      return segments.stream().map(Upload::of).flatMap(Optional::stream).distinct().toList();
+    }
+  }
+
+  private record Seen(LedgerMark mark, Ledger ledger) {}
+
+  /// Whether the ledger names a record that exists, whatever listings show.
+  boolean isInUse(Upload upload) throws ReplicaFault {
+    Optional<Seen> seen = look(upload);
+    return seen.isPresent() && isInUse(seen.get());
+  }
+
+  /// Closes the ledger, unless anything uses the upload or has entered meanwhile.
+  ///
+  /// @param isReferenced whether the scan has met a reference to the part of a name
+  /// @return whether the other parts may go
+  boolean release(Upload upload, Predicate<String> isReferenced) throws ReplicaFault {
+    Seen seen = look(upload).orElse(null);
+    if (seen == null) {
+      return true;
+    }
+    if (isInUse(seen) || hasPart(seen.mark, isReferenced)) {
+      return seen.ledger == Ledger.Final.ABANDONED;
+    }
+    backends.paid(2 * PaidCluster.REQUESTS);
+    UnaryOperator<Ledger> close = now -> now.equals(seen.ledger) ? Ledger.Final.CLOSED : now;
+    return PaidCluster.about(upload.parts, () -> ledgers.change(seen.mark, close))
+        == Ledger.Final.CLOSED;
+  }
+
+  /// No part tells in which policy the ledger is.
+  private Optional<Seen> look(Upload upload) throws ReplicaFault {
+    for (int policy : backends.policies()) {
+      LedgerMark mark = new LedgerMark(upload.id, policy, upload.parts);
+      backends.paid(PaidCluster.REQUESTS);
+      Ledger ledger = PaidCluster.about(upload.parts, () -> ledgers.look(mark));
+      if (ledger != Ledger.Final.UNKNOWN) {
+        return Optional.of(new Seen(mark, ledger));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// Reads the records in the order of their entries: each goes only after its successor is stored.
+  private boolean isInUse(Seen seen) throws ReplicaFault {
+    if (!(seen.ledger instanceof Ledger.Open open)) {
+      return false;
+    }
+    if (open.upload().isPresent()
+        && cluster.head(open.upload().get(), VersionId.NULL).head().isLive()
+        && SegmentContainer.of(backends, UploadNames.bucketOf(seen.mark.parts())).isPresent()) {
+      return true;
+    }
+    for (Ledger.Holder holder : open.holders()) {
+      ObjectHead head = cluster.head(holder.name(), holder.written().version()).head();
+      if (head.isLive() && seen.mark.upload().equals(head.attributes().get(Attributes.UPLOAD_ID))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean hasPart(LedgerMark mark, Predicate<String> wanted) throws ReplicaFault {
+    for (List<PartStore.Part> page = cluster.parts(mark, "");
+        !page.isEmpty();
+        page = cluster.parts(mark, page.getLast().name())) {
+      if (page.stream().map(PartStore.Part::name).anyMatch(wanted)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
