@@ -16,6 +16,7 @@ import org.martlet.background.backend.Workers;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.remote.Remotes;
@@ -63,10 +64,11 @@ final class AccountReferences {
   private boolean hasRead;
 
   /// @param containers of one account, at least one
-  AccountReferences(Backends backends, List<SegmentContainer> containers, Workers workers) {
+  AccountReferences(
+      Backends backends, PaidCluster cluster, List<SegmentContainer> containers, Workers workers) {
     this.backends = backends;
     this.workers = workers;
-    this.reader = new ReferenceReader(backends);
+    this.reader = new ReferenceReader(backends, cluster);
     this.account = ObjectPath.account(containers.getFirst().path().account());
     this.containers =
         containers.stream()
@@ -110,7 +112,7 @@ final class AccountReferences {
   }
 
   /// Adds the references of objects that failed writes have replaced in listings, but not on most
-  /// of their primaries. It asks every primary about every object.
+  /// of their primaries. It reads every object.
   void readBehindFailedWrites(Instant young) throws ReplicaFault {
     doubtsRows = true;
     try {
@@ -137,13 +139,19 @@ final class AccountReferences {
     }
   }
 
+  /// A deleted account counts, too: locks keep some of its objects for years.
+  ///
   /// @return the account's containers with uploads
   private Set<ObjectPath> readAccount(
       ObjectPath of, Instant since, Instant young, Predicate<ListedObject> wanted)
       throws ReplicaFault {
     Set<ObjectPath> listed = new HashSet<>();
     JoinedListing<String> listing =
-        new JoinedListing<>(backends, backends.place(of), new Headers(), JoinedListing.CONTAINERS);
+        new JoinedListing<>(
+            backends,
+            of,
+            Headers.of(BackendHeaders.SHOW_DELETED, "true"),
+            JoinedListing.CONTAINERS);
     for (List<String> page = listing.page(); !page.isEmpty(); page = listing.page()) {
       for (String name : page) {
         ObjectPath container = ObjectPath.container(of.account(), name);
@@ -160,8 +168,7 @@ final class AccountReferences {
       throws ReplicaFault {
     for (int policy : policies(from)) {
       JoinedListing<ListedObject> listing =
-          new JoinedListing<>(
-              backends, backends.place(from), Backends.ofPolicy(policy), JoinedListing.OBJECTS);
+          new JoinedListing<>(backends, from, Backends.ofPolicy(policy), JoinedListing.OBJECTS);
       if (!areToParts()) {
         mustTakeNoCopies(from, listing);
       }
@@ -249,10 +256,6 @@ final class AccountReferences {
             }
           }
         };
-    if (doubtsRows) {
-      reader.readEachState(path, policy, row, keep);
-    } else {
-      reader.read(path, policy, row, keep);
-    }
+    reader.read(path, policy, row, keep);
   }
 }

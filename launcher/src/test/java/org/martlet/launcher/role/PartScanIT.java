@@ -1,0 +1,319 @@
+package org.martlet.launcher.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.background.segments.PartScans;
+import org.martlet.background.segments.SegmentRemover;
+import org.martlet.background.segments.SegmentScan;
+import org.martlet.background.segments.WaitingParts;
+import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.Ledgers;
+import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.clusterclient.parts.PartList;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.seal.Encryption;
+
+/// What scans do to the parts of multipart uploads. The server's part remover never gets its turn.
+@Tag("repair")
+class PartScanIT extends ScanCase {
+  private OpenUpload upload;
+  private volatile PartHolds.State held;
+  private SegmentRemover remover;
+  private boolean hasOlderData;
+
+  @Override
+  void adapt() throws Exception {
+    super.adapt();
+    Files.writeString(
+        root.resolve("cluster.toml"), "[erasure]\ngrace = \"1 h\"\n", StandardOpenOption.APPEND);
+  }
+
+  @BeforeEach
+  void begin() throws Exception {
+    hasOlderData = true;
+    held = PartHolds.State.FREE;
+    upload =
+        service.uploads().begin(caller(), path("films/film"), new Headers(), Encryption.BY_DEFAULT);
+    for (int number = 1; number <= 2; number++) {
+      service
+          .uploads()
+          .put(
+              caller(),
+              upload,
+              number,
+              Body.of(BODY.getBytes(StandardCharsets.UTF_8)),
+              Optional.empty(),
+              Headers::new);
+    }
+    remover =
+        remover(
+            "d0",
+            new PartScans() {
+              @Override
+              public boolean hasOlderData(ObjectPath parts) {
+                return hasOlderData;
+              }
+
+              @Override
+              public boolean isHeld(String id) {
+                return held == PartHolds.State.HELD;
+              }
+            },
+            upload.parts());
+  }
+
+  /// With the first part only.
+  private void complete() {
+    try {
+      service
+          .uploads()
+          .complete(caller(), upload, Map.of(1, MD5), 0, Optional.empty(), parts -> new Headers());
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private void abort() throws Exception {
+    assertThat(service.uploads().abort(caller(), upload.path(), upload.token().text())).isTrue();
+  }
+
+  /// Each part has its bytes and a record that describes them.
+  private List<ObjectPath> there() throws Exception {
+    var page = org.martlet.storageservice.container.ListingPart.first(10);
+    return service
+        .containers()
+        .read(caller(), upload.parts(), Optional.of(page), false)
+        .parsed()
+        .stream()
+        .map(
+            row -> new ObjectPath(upload.parts().account(), upload.parts().container(), row.name()))
+        .filter(this::isThere)
+        .toList();
+  }
+
+  @Test
+  void allStaysWhileTheUploadIsOpenOrHeld() throws Exception {
+    passes(remover, 5);
+    abort();
+    held = PartHolds.State.HELD;
+    passes(remover, 3);
+    assertThat(there()).hasSize(4);
+    held = PartHolds.State.FREE;
+    passes(remover, 3);
+    assertThat(there()).isEmpty();
+  }
+
+  @Test
+  void anUploadThatIsCompletedDuringAPassKeepsWhatItNames() throws Exception {
+    onceBefore("GET .*/" + account + "\\?.*", this::complete);
+    passes(remover, 6);
+
+    assertThat(get(upload.path())).isEqualTo(BODY);
+  }
+
+  @Test
+  void uploadsToAContainerThatIsGoneCountNoMore() throws Exception {
+    send("DELETE", path("films"), "");
+    passes(remover, 6);
+    assertThat(there()).isEmpty();
+  }
+
+  /// Runs the operator's command.
+  ///
+  /// @return its results and faults
+  private List<Object> freeNow() throws Exception {
+    List<Object> results = new ArrayList<>();
+    var holds =
+        new WaitingParts.Holds() {
+          @Override
+          public void awaitGrace() {}
+
+          @Override
+          public PartHolds.State state(String id) {
+            return held;
+          }
+        };
+    var listener =
+        new WaitingParts.Listener() {
+          @Override
+          public void found(SegmentScan.Segment part) {}
+
+          @Override
+          public void removed(SegmentScan.Removed removed) {
+            results.add(removed);
+          }
+
+          @Override
+          public void failed(String owner, ReplicaFault fault) {
+            results.add(fault);
+          }
+        };
+    new WaitingParts(scanned, holds, 1, clock, listener)
+        .run(Set.of(upload.parts()), clock.instant(), true);
+    return results;
+  }
+
+  @Test
+  void theCommandKeepsWhatIsHeldOrMayBe() throws Exception {
+    abort();
+    for (var state : List.of(PartHolds.State.HELD, PartHolds.State.UNKNOWN)) {
+      held = state;
+      assertThat(freeNow()).containsExactly(new SegmentScan.Removed(0, 0, 4));
+    }
+    held = PartHolds.State.FREE;
+    freeNow();
+    assertThat(there()).isEmpty();
+  }
+
+  private LedgerMark mark() {
+    return LedgerMark.in(upload.attributes()).orElseThrow();
+  }
+
+  private Ledgers ledgers() {
+    return devices.ledgers(runtime.clock());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anObjectThatIsRenamedPastEachReadingKeepsItsParts(boolean isAbandoned) throws Exception {
+    complete();
+    ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
+    evade(this::rename);
+    freeNow();
+    assertThat(get(upload.path())).isEqualTo(BODY);
+  }
+
+  @Test
+  void theLedgerKeepsThePartsOfWhatNoListingShows() throws Exception {
+    respond("GET .*/films(~uploads|%7Euploads)?\\?.*", 204);
+    assertThat(freeNow()).isEmpty();
+    complete();
+    assertThat(freeNow()).isEmpty();
+    assertThat(get(upload.path())).isEqualTo(BODY);
+  }
+
+  private void enter() {
+    var holder =
+        new Ledger.Holder(
+            now(), new Ledger.Name(upload.path(), 0), new Ledger.Written(now(), true));
+    try {
+      ledgers().change(mark(), ledger -> ledger.entering(holder, PartList.MIXED));
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void aWriterWhoEntersBeforeTheLedgerIsClosedKeepsTheParts() throws Exception {
+    abort();
+    onceBefore("(?!HEAD|GET).*/.ledgers/uploads/.*", this::enter);
+    freeNow();
+    assertThat(there()).hasSize(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLedgerThatNoRemoverCanCloseGoesWithItsParts(boolean isAbandoned) throws Exception {
+    enter();
+    ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
+    abort();
+    freeNow();
+    assertThat(there()).isEmpty();
+    assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.CLOSED);
+  }
+
+  /// A lock keeps such an object from the reaper.
+  @Test
+  void aRenamedObjectOfADeletedAccountKeepsWhatItNames() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    rename("films/film", "segments/film");
+    send("DELETE", path("films"), "");
+    send("DELETE", "/" + account, "");
+    freeNow();
+    assertThat(there()).hasSize(1);
+    assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.ABANDONED);
+  }
+
+  @Test
+  void aLostPartIsAServerError() throws Exception {
+    account = "AUTH_test";
+    send("PUT", path("films"), "");
+    send("PUT", path("segments"), "");
+    begin();
+    complete();
+    send("PUT", path("segments/outer") + "?multipart-manifest=put", "[{\"path\": \"films/film\"}]");
+    for (ObjectPath part : there()) {
+      toPrimaries(
+          BackendRequest.of(
+              new DeviceCommand.Delete(Versioning.NEVER).at(now()), part, 0, "txtest"),
+          3);
+    }
+    assertThat(request("GET", "/v1" + upload.path(), "").statusCode()).isEqualTo(503);
+    assertThat(request("GET", "/v1" + path("segments/outer"), "").statusCode()).isEqualTo(503);
+    bucket = path("films");
+    assertThat(s3("GET", "/film", "").statusCode()).isEqualTo(503);
+  }
+
+  @Test
+  void whereLedgersDoTheWorkTheAccountIsReadOnceAMonthHoweverFewPassesThereAre() throws Exception {
+    hasOlderData = false;
+    passes(remover, 1);
+    requests.clear();
+    passes(remover, 60);
+    assertThat(readings()).isEqualTo(1);
+    abort();
+    ahead = ahead.plusDays(30);
+    passes(remover, 3);
+    assertThat(there()).isEmpty();
+  }
+
+  @Test
+  void ofVeryManyPartsTheScanRemembersOnlyTheirUploads() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    List<ObjectPath> all = there();
+    plant(
+        new ObjectPath(upload.parts().account(), upload.parts().container(), "other/bytes/1"),
+        3,
+        BODY);
+    wire =
+        request ->
+            Optional.of(Response.empty(204, Headers.of("X-Container-Object-Count", "200000000")))
+                .filter(any -> request.matches("HEAD .*parts-0"));
+    freeNow();
+    assertThat(there()).isEqualTo(all);
+  }
+
+  @Test
+  void anOverwriteThatFullDevicesHaveRefusedFreesNoParts() throws Exception {
+    complete();
+    ledgers().change(mark(), Ledger::abandoning);
+    plant(upload.path(), 1, BODY);
+    report("online", "low_space", "full");
+    freeNow();
+    assertThat(there()).hasSize(1);
+  }
+}
