@@ -42,6 +42,7 @@ public final class Budget {
   private volatile double lastShare = 1;
   private final InstantSource clock;
   private final Sleeper sleeper;
+  private final boolean waits;
   private volatile boolean paused;
   private volatile boolean stopped;
   private volatile Waiting waiting = Waiting.NOT;
@@ -60,6 +61,21 @@ public final class Budget {
     this.share = share;
     this.clock = clock;
     this.sleeper = sleeper;
+    this.waits = true;
+  }
+
+  private Budget(Budget creditor) {
+    this.bytes = creditor.bytes;
+    this.requests = creditor.requests;
+    this.share = creditor.share;
+    this.clock = creditor.clock;
+    this.sleeper = creditor.sleeper;
+    this.waits = false;
+  }
+
+  /// For a last step that has a deadline. It never waits: the next callers of this budget do.
+  public Budget onCredit() {
+    return new Budget(this);
   }
 
   /// A budget that never makes anybody wait.
@@ -152,6 +168,10 @@ public final class Budget {
   }
 
   private void take(Bucket bucket, long amount, Waiting reason) throws ReplicaFault {
+    if (!waits) {
+      bucket.owe(amount);
+      return;
+    }
     try {
       bucket.turn.lockInterruptibly();
     } catch (InterruptedException e) {

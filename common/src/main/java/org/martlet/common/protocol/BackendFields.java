@@ -1,7 +1,9 @@
 package org.martlet.common.protocol;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
@@ -80,5 +82,25 @@ public final class BackendFields {
   /// The refusal of a field's value.
   public static Refused invalid(String name) {
     return new Refused(400, "Invalid " + name + " header");
+  }
+
+  /// Reads a field of so many words.
+  ///
+  /// @throws Refused 400 if it has another number, or the reader refuses one
+  static <T> Optional<T> words(
+      Headers fields, String name, int count, Function<List<String>, T> reader) {
+    @Nullable String text = fields.get(name);
+    if (text == null) {
+      return Optional.empty();
+    }
+    List<String> words = List.of(text.split(" ", count + 1));
+    if (words.size() != count) {
+      throw invalid(name);
+    }
+    try {
+      return Optional.of(reader.apply(words));
+    } catch (IllegalArgumentException e) {
+      throw invalid(name);
+    }
   }
 }

@@ -228,6 +228,18 @@ public final class BackendHeaders {
   /// `true` on a DELETE of [#OBJECT_VERSION]: 409 if that is the current version.
   public static final String IF_OLDER = "X-Backend-If-Older";
 
+  /// A [RemovalIntent].
+  public static final String INTENT = "X-Backend-Removal-Intent";
+
+  /// A [JudgedState].
+  public static final String JUDGED = "X-Backend-If-Judged";
+
+  /// The [ServerTime] of a response to a request with [#INTENT].
+  public static final String SERVER_TIME = "X-Backend-Server-Time";
+
+  /// With [#JUDGED]: for each server, the [ServerTime] from which it refuses the removal.
+  public static final String DEADLINES = "X-Backend-Deadlines";
+
   /// `true` on a PUT without a body: [#OBJECT_VERSION] becomes the current version.
   public static final String MAKE_CURRENT = "X-Backend-Make-Current";
 

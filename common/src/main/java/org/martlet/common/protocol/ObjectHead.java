@@ -2,6 +2,7 @@ package org.martlet.common.protocol;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -289,5 +290,10 @@ public final class ObjectHead {
   @Override
   public String toString() {
     return state + " " + data() + ", version " + version();
+  }
+
+  /// The tags of the body; empty if there is none.
+  public Map<String, String> tags() {
+    return TagText.parse(register(Register.TAGS));
   }
 }

@@ -209,4 +209,15 @@ class BudgetTest {
             fault -> assertThat(fault.kind()).isEqualTo(ReplicaFault.Kind.STOPPED));
     assertThatThrownBy(budget::takeRequest).isInstanceOf(ReplicaFault.class);
   }
+
+  @Test
+  void theNextCallerPaysForWhatWasTakenOnCredit() throws ReplicaFault {
+    Budget budget = budget(0, 10);
+    for (int i = 0; i < 50; i++) {
+      budget.onCredit().takeRequest();
+    }
+    assertThat(secondsPassed()).isZero();
+    budget.takeRequest();
+    assertThat(secondsPassed()).isBetween(4.8, 5.1);
+  }
 }

@@ -36,6 +36,7 @@ import org.martlet.objectserver.server.fragment.FragmentHandler;
 import org.martlet.objectserver.server.fragment.FragmentHomes;
 import org.martlet.objectserver.server.object.Answers;
 import org.martlet.objectserver.server.object.ChangeHandler;
+import org.martlet.objectserver.server.object.IntentHandler;
 import org.martlet.objectserver.server.object.ListingUpdates;
 import org.martlet.objectserver.server.object.ObjectCall;
 import org.martlet.objectserver.server.object.ReadHandler;
@@ -116,7 +117,13 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     CommitGate gate = new CommitGate(surroundings.clock());
     this.changes =
         new ChangeHandler(
-            surroundings.bodies(), buffers, listings, primaries, gate, surroundings.clock());
+            surroundings.bodies(),
+            buffers,
+            listings,
+            primaries,
+            gate,
+            surroundings.clock(),
+            new IntentHandler(surroundings.ticker(), surroundings.random()));
     ResponseBodies bodies = new ResponseBodies(buffers, pipes, readChunk);
     this.fragments =
         new FragmentHandler(

@@ -51,6 +51,9 @@ public final class Registers {
 
   public static final int DISPLACED = 13;
 
+  /// `END` or `HIDE`: see [org.martlet.common.protocol.RemovalIntent].
+  public static final int INTENT = 14;
+
   public static final Registers NONE = new Registers(new TreeMap<>());
 
   /// The most registers of a body.

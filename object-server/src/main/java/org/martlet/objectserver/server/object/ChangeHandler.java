@@ -28,6 +28,7 @@ public final class ChangeHandler {
   private final DeleteHandler deletes;
   private final ClaimHandler claims;
   private final LockHandler locks;
+  private final IntentHandler intents;
 
   public ChangeHandler(
       BodyBudget budget,
@@ -35,7 +36,9 @@ public final class ChangeHandler {
       ListingUpdates listings,
       Primaries primaries,
       CommitGate gate,
-      InstantSource clock) {
+      InstantSource clock,
+      IntentHandler intents) {
+    this.intents = intents;
     this.listings = listings;
     this.puts = new PutHandler(budget, buffers, listings, primaries, gate);
     this.posts = new PostHandler(listings);
@@ -47,7 +50,8 @@ public final class ChangeHandler {
   public CompletableFuture<Response> change(ObjectCall object) {
     DeviceChange change = CommandCodec.decode(object.server().request().method(), object.headers());
     ChangeCall call = new ChangeCall(object, change);
-    return run(call)
+    return intents
+        .around(call, () -> run(call))
         .exceptionally(Answers::of)
         .thenCompose(answer -> listings.withRow(call, answer));
   }

@@ -93,7 +93,7 @@ final class ClaimHandler {
         : CompletableFuture.completedFuture(answer);
   }
 
-  private static Mutation promise(ChangeCall call, Timestamp timestamp) {
+  static Mutation promise(ChangeCall call, Timestamp timestamp) {
     return Mutation.Delete.of(
         call.key().with(Facet.CLAIM, Timestamp.ZERO),
         call.path(),

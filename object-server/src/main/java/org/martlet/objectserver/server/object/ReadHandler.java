@@ -112,7 +112,7 @@ public final class ReadHandler {
     return Response.empty(status, headers);
   }
 
-  private static Optional<Timestamp> madeCurrent(ObjectCall call) throws StoreFault {
+  static Optional<Timestamp> madeCurrent(ObjectCall call) throws StoreFault {
     DeviceStore store = call.device().store();
     ObjectKey own = call.key().own();
     if (!store.hasVersions(own)) {
@@ -276,7 +276,7 @@ public final class ReadHandler {
   }
 
   /// The headers of a live object, for every kind of read.
-  private static Headers headers(ObjectRecord record) {
+  static Headers headers(ObjectRecord record) {
     ObjectState state = record.state();
     Timestamp data = state.data().timestamp();
     Headers headers = new Headers();
@@ -295,6 +295,7 @@ public final class ReadHandler {
     }
     if (!state.registers().isEmpty()) {
       RegisterKinds.write(state.registers(), headers);
+      IntentHandler.intentOf(record.key(), state).ifPresent(intent -> intent.write(headers));
       if (state.registers().isRemoved()) {
         headers.set(Expiry.DELETE_AT, state.deleteAt());
       }
