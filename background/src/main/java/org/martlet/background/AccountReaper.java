@@ -1,25 +1,29 @@
 package org.martlet.background;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Deletion;
-import org.martlet.background.backend.Listings;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
-import org.martlet.background.backend.Reply;
 import org.martlet.background.backend.Workers;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.lease.ListingHead;
+import org.martlet.clusterclient.lease.RollCall;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
-import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.Page;
 import org.martlet.common.work.ReapableAccounts.Deleted;
+import org.martlet.storageservice.container.ListingPart;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,8 @@ import org.slf4j.LoggerFactory;
 /// again whatever failed, because every step can be repeated. The account itself disappears when it
 /// is reclaimed.
 ///
+/// - Invariant: each deletion has a clock that was chosen before a majority last showed the account
+///   as deleted. So it hits nothing in a later account of that name, however long it is delayed.
 /// - Threads: [#pass] one at a time; it blocks.
 public final class AccountReaper extends DeviceService<DeletedAccounts> {
   private static final Logger LOG = LoggerFactory.getLogger(AccountReaper.class);
@@ -40,8 +46,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
 
   private final AccountReaperConfig config;
   private final Backends backends;
-  private final Listings listings;
-  private final Deletion deletion;
+  private final Majorities majorities;
   private final Workers workers;
 
   /// @param devices of this node with accounts
@@ -53,8 +58,7 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     super("account-reaper", config.interval(), devices, clock);
     this.config = config;
     this.backends = backends;
-    this.listings = new Listings(backends);
-    this.deletion = new Deletion(backends);
+    this.majorities = new Majorities(backends);
     this.workers = new Workers(config.concurrency());
   }
 
@@ -80,12 +84,22 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     }
     Place place = backends.place(ObjectPath.account(account.account()));
     int self = place.indexOf(device.isIt());
-    if (self < 0 || !isForUs(place, self)) {
+    if (self < 0) {
       return;
     }
+    RollCall present = majorities.rollCall(place.path());
+    if (!isDeleted(present)) {
+      progress().left();
+      return;
+    }
+    if (present.primaries(AccountReaper::saysDeleted).stream().limit(1).noneMatch(device.isIt())) {
+      return;
+    }
+    BackendNode own = place.placement().members().get(self);
     boolean complete = true;
     ListingPager<ReplicaFault> containers =
-        listings.names(place.primaries().get(self), place, shownDeleted());
+        ListingPager.untilEmpty(
+            (name, version) -> majorities.page(own, place.path(), query(name), shownDeleted()));
     while (containers.hasNext()) {
       complete &= reapContainer(ObjectPath.container(account.account(), containers.next().name()));
     }
@@ -102,45 +116,28 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     return Headers.of(BackendHeaders.SHOW_DELETED, "true");
   }
 
-  private enum Says {
-    DELETED,
-    EXISTS,
-    /// It does not answer, or does not know the account.
-    NOTHING
+  private static String query(String marker) {
+    return ListingPart.first(PAGE).after(marker).query();
   }
 
-  /// Whether this device must do the work: no primary before it answers and has the account as
-  /// deleted, a majority has it as deleted, and none has it as existing.
-  private boolean isForUs(Place place, int self) throws ReplicaFault {
-    int deleted = 0;
-    for (int i = 0; i < place.primaries().size(); i++) {
-      Says says = ask(place.primaries().get(i), place);
-      if (says == Says.EXISTS || (says == Says.DELETED && i < self)) {
-        return false;
-      }
-      deleted += says == Says.DELETED ? 1 : 0;
-    }
-    if (deleted < place.majority()) {
-      progress().left();
-      return false;
-    }
-    return true;
+  private static boolean saysDeleted(ListingHead account) {
+    return account.headers().getOr("X-Account-Status", "").equals("Deleted");
   }
 
-  private Says ask(RingDevice device, Place place) throws ReplicaFault {
-    try {
-      Reply reply = backends.ask(device, place, "HEAD", new Headers());
-      if (reply.isSuccess()) {
-        return Says.EXISTS;
-      }
-      boolean marked = reply.headers().getOr("X-Account-Status", "").equals("Deleted");
-      return reply.status() == 404 && marked ? Says.DELETED : Says.NOTHING;
-    } catch (ReplicaFault e) {
-      if (e.kind() == ReplicaFault.Kind.STOPPED) {
-        throw e;
-      }
-      return Says.NOTHING;
+  private static boolean isDeleted(RollCall account) {
+    return account.isMajority(AccountReaper::saysDeleted)
+        && account.heads().values().stream().noneMatch(ListingHead::exists);
+  }
+
+  /// A clock for deleting what has been listed so far.
+  ///
+  /// @throws ReplicaFault unless the account is still deleted
+  private Timestamp confirmedNow(ObjectPath account) throws ReplicaFault {
+    Timestamp now = Timestamp.of(clock().instant());
+    if (!isDeleted(majorities.rollCall(account))) {
+      throw Majorities.unavailable(account, "its replicas no longer agree that it is deleted");
     }
+    return now;
   }
 
   /// Deletes the objects that any replica of the container lists, then the container.
@@ -148,15 +145,12 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
   /// @return whether nothing is left
   private boolean reapContainer(ObjectPath path) throws ReplicaFault {
     Place place = backends.place(path);
-    boolean complete = reapContent(place);
+    ObjectPath account = ObjectPath.account(path.account());
+    boolean complete = reapContent(account, place);
     // Without their records, open multipart uploads are aborted, and lose their parts.
-    complete &= reapContent(backends.place(UploadNames.uploads(path)));
+    complete &= reapContent(account, backends.place(UploadNames.uploads(path)));
     progress().endIfPaused();
-    if (complete) {
-      Timestamp now = Timestamp.of(clock().instant());
-      Deletion.Result result = deletion.send(place, now);
-      complete = result.gone() >= place.majority() && result.conflicts() == 0;
-    }
+    complete = complete && majorities.delete(place, confirmedNow(account));
     if (complete) {
       progress().done();
     } else {
@@ -165,12 +159,12 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     return complete;
   }
 
-  private boolean reapContent(Place place) throws ReplicaFault {
+  private boolean reapContent(ObjectPath account, Place place) throws ReplicaFault {
     boolean complete = true;
-    for (RingDevice device : place.primaries()) {
+    for (BackendNode replica : place.placement().members()) {
       for (int policy : backends.policies()) {
         try {
-          complete &= reapObjects(device, place, policy);
+          complete &= reapObjects(account, replica, place, policy);
         } catch (ReplicaFault e) {
           progress().failed(place.path().toString(), e);
           complete = false;
@@ -180,16 +174,24 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     return complete;
   }
 
-  private boolean reapObjects(RingDevice device, Place place, int policy) throws ReplicaFault {
+  private boolean reapObjects(ObjectPath account, BackendNode replica, Place place, int policy)
+      throws ReplicaFault {
     AtomicBoolean complete = new AtomicBoolean(true);
     ListingPager<ReplicaFault> versions =
-        listings.versions(device, place, Backends.ofPolicy(policy));
+        ListingPager.untilEmpty(
+            (name, version) ->
+                majorities.page(
+                    replica,
+                    place.path(),
+                    query(name) + ListingPager.versionsAfter(version),
+                    Backends.ofPolicy(policy)));
     while (versions.hasNext()) {
       progress().endIfPaused();
+      Timestamp now = confirmedNow(account);
       workers.each(
           versions.nextPage(),
           version -> {
-            if (!reapObject(place.path(), version, policy)) {
+            if (!reapObject(place.path(), version, policy, now)) {
               complete.set(false);
             }
           });
@@ -197,15 +199,18 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
     return complete.get();
   }
 
-  private boolean reapObject(ObjectPath container, ListedRow version, int policy) {
+  private boolean reapObject(ObjectPath container, ListedRow version, int policy, Timestamp now) {
     ObjectPath path =
         ObjectPath.object(
             container.account(), String.valueOf(container.container()), version.name());
     try {
       progress().endIfPaused();
       Place place = backends.place(path, policy);
-      Timestamp now = Timestamp.of(clock().instant());
-      if (deletion.outbid(place, version.version(), now)) {
+      // A later account writes the version `null` again, by a clock that may be behind this one.
+      Duration margin = version.version().isNull() ? BackendSignature.WINDOW : Duration.ZERO;
+      Timestamp at =
+          Timestamp.max(Timestamp.of(now.toInstant().minus(margin)), version.modified().nextTick());
+      if (majorities.tell(place, new DeviceCommand.DeleteVersion(version.version()).at(at))) {
         return true;
       }
       progress()

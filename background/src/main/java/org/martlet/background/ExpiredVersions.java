@@ -1,14 +1,10 @@
 package org.martlet.background;
 
-import java.util.List;
 import java.util.Optional;
-import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Deletion;
 import org.martlet.background.backend.EventNotes;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
-import org.martlet.background.backend.ReplicaState;
+import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.mirror.Replica;
@@ -17,6 +13,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Versioning;
 
@@ -24,15 +21,13 @@ import org.martlet.common.protocol.Versioning;
 /// marker. Then it loses the expiry: so no later pass finds it, and it is back for good if a client
 /// removes the marker.
 ///
-/// - Invariant: both changes depend only on the merged state, so that devices which repeat each
+/// - Invariant: both changes depend only on the agreed state, so that devices which repeat each
 ///   other's work make the same records.
-/// - Races: every later change by a client has a later clock, and wins.
+/// - Races: see [JudgedRemovals] for the marker. A client's POST wins against the second change.
 /// - Source: `docs/adr/0046-expiry-keeps-versions.md`.
 final class ExpiredVersions {
-  private final Backends backends;
+  private final Majorities majorities;
   private final EventNotes events;
-  private final ObjectReader reader;
-  private final Deletion deletion;
 
   /// Tells whether an import or a mirror may still bring a successor of a version.
   @FunctionalInterface
@@ -40,23 +35,21 @@ final class ExpiredVersions {
     boolean mayReplace(ObjectHead version) throws ReplicaFault;
   }
 
-  ExpiredVersions(Backends backends, EventNotes events) {
-    this.backends = backends;
+  ExpiredVersions(Majorities majorities, EventNotes events) {
+    this.majorities = majorities;
     this.events = events;
-    this.reader = new ObjectReader(backends);
-    this.deletion = new Deletion(backends);
   }
 
   /// @param place of one version
   /// @param due the latest expiry to carry out, in seconds since the epoch
   void hide(Place place, long due, Sources sources, ServiceProgress progress) throws ReplicaFault {
-    ObjectView view = reader.readAll(place).view();
+    Optional<ObjectHead> agreed = majorities.head(place);
     Optional<ObjectHead> expired =
-        view.live().filter(head -> head.hideAt() > 0 && head.hideAt() <= due);
-    if (view.known() < place.majority()) {
+        agreed.filter(ObjectHead::isLive).filter(head -> head.hideAt() > 0 && head.hideAt() <= due);
+    if (agreed.isEmpty()) {
       progress.left();
     } else if (expired.isPresent() && !waitsForSource(expired.get(), sources)) {
-      if (isHidden(place, expired.get()) && endExpiry(place, view, expired.get())) {
+      if (isHidden(place, expired.get()) && endExpiry(place, expired.get())) {
         progress.done();
       } else {
         progress.left();
@@ -70,21 +63,20 @@ final class ExpiredVersions {
         && sources.mayReplace(version);
   }
 
-  /// Whether a majority has a delete marker or another version in front of this one. The marker
-  /// would hide a newer version, too, so it waits until the replicas agree on the current one.
+  /// Whether a majority has a delete marker or another version in front of this one.
   private boolean isHidden(Place place, ObjectHead version) throws ReplicaFault {
-    Place name = backends.place(place.path(), place.policy());
-    Timestamp at = markerClock(version);
-    List<ObjectHead> known =
-        reader.readAll(name).view().heads().filter(ObjectHead::isKnown).toList();
-    long others = known.stream().filter(head -> !isVersionOrMarker(head, version, at)).count();
-    if (known.size() < place.majority() || others > 0) {
-      return others >= place.majority() && others == known.size();
+    Optional<ObjectHead> current = majorities.head(place.current());
+    if (current.isEmpty() || !current.get().version().equals(version.version())) {
+      return current.isPresent();
     }
-    Optional<String> event = events.of(EventKind.EXPIRED_AND_HIDDEN, place.path());
-    Deletion.Result result = deletion.send(name, new Delete(Versioning.ON).at(at).withEvent(event));
-    // A device refuses a marker that it has, or that a client has removed.
-    return result.gone() + result.conflicts() >= place.majority();
+    DeviceChange marker =
+        new Delete(Versioning.ON)
+            .at(markerClock(version))
+            .withEvent(events.of(EventKind.EXPIRED_AND_HIDDEN, place.path()));
+    JudgedState judged = JudgedState.of(version, current.get(), 0);
+    return majorities.remove(
+            place, new JudgedRemovals.Removal(version, judged, marker, Optional.empty()))
+        == JudgedRemovals.Result.REMOVED;
   }
 
   /// An expiry that came with a copy is no client's deletion: the source's later versions go above
@@ -109,21 +101,7 @@ final class ExpiredVersions {
     return ForeignClock.is(version.data()) && !version.metadata().isAfter(version.data());
   }
 
-  private static boolean isVersionOrMarker(ObjectHead current, ObjectHead version, Timestamp at) {
-    return current.isMarker()
-        ? current.data().equals(at)
-        : current.version().equals(version.version());
-  }
-
-  /// Replication brings the change to the primaries that miss it.
-  private boolean endExpiry(Place place, ObjectView view, ObjectHead version) throws ReplicaFault {
-    DeviceChange change = version.withoutHideAt().at(version.metadata().nextTick());
-    boolean isTaken = false;
-    for (ReplicaState state : view.states()) {
-      if (state.head().isLive() && place.primaries().contains(state.device())) {
-        isTaken |= backends.change(state.device(), place, change).isSuccess();
-      }
-    }
-    return isTaken;
+  private boolean endExpiry(Place place, ObjectHead version) throws ReplicaFault {
+    return majorities.tell(place, version.withoutHideAt().at(version.metadata().nextTick()));
   }
 }

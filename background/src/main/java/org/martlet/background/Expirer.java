@@ -1,22 +1,17 @@
 package org.martlet.background;
 
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerReplicas;
 import org.martlet.background.backend.EventNotes;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
-import org.martlet.background.backend.ReplicaState;
-import org.martlet.background.backend.Reply;
+import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.common.event.EventKind;
+import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Replica;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -24,6 +19,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.RingDevice;
@@ -33,17 +29,13 @@ import org.martlet.common.work.Page;
 /// Deletes objects whose `X-Delete-At` has passed.
 ///
 /// Every local device reports its expired objects. The first primary of an object that answers and
-/// has it as expired does the work. It reads the states of a majority and merges them. If the
-/// merged expiry has passed, it sends a DELETE to every primary that has the same expiry, with this
-/// expiry as its condition and as its clock.
+/// has it as expired does the work. It reads the state of a majority. If its expiry has passed,
+/// [JudgedRemovals] ends that very state, with the expiry as the clock.
 ///
 /// An expiry that keeps the version is the work of [ExpiredVersions].
 ///
-/// - Invariant: the tombstone's clock depends only on the object's merged state. So two devices, or
+/// - Invariant: the tombstone's clock depends only on the object's state. So two devices, or
 ///   one that repeats its work, make the same tombstone, and listings count it once.
-/// - Races: a later PUT has a later clock (409). An extension changes the condition (412), or is
-///   already in the merged state. If an extension reached less than a majority, it was never
-///   acknowledged: it loses against the tombstone, or wins if the object still exists.
 /// - Threads: [#pass] one at a time; it blocks.
 public final class Expirer extends DeviceService<ExpiringSource> {
   private static final int PAGE = 1000;
@@ -51,11 +43,11 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   private final ExpirerConfig config;
   private final Backends backends;
   private final EventNotes events;
-  private final ObjectReader reader;
+  private final Majorities majorities;
   private final ExpiredVersions versions;
 
   /// The settings of buckets with copies; for one page.
-  private final Map<ObjectPath, ContainerReplicas> buckets = new ConcurrentHashMap<>();
+  private final Map<ObjectPath, Headers> buckets = new ConcurrentHashMap<>();
 
   /// @param events makes the events of deletions
   /// @param devices of this node with objects
@@ -69,8 +61,8 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     this.config = config;
     this.backends = backends;
     this.events = events;
-    this.reader = new ObjectReader(backends);
-    this.versions = new ExpiredVersions(backends, events);
+    this.majorities = new Majorities(backends);
+    this.versions = new ExpiredVersions(majorities, events);
   }
 
   @Override
@@ -98,22 +90,18 @@ public final class Expirer extends DeviceService<ExpiringSource> {
         versions.hide(place, due, head -> mayBeCopiedAgain(object, head), progress());
         return;
       }
-      List<ReplicaState> before = new ArrayList<>();
-      if (!isExecutor(place, self, due, before)) {
+      if (!isExecutor(place, self, due)) {
         return;
       }
-      ObjectReader.Reading reading = reader.readAll(place, before, self);
-      if (reading.view().known() < place.majority()) {
+      Optional<ObjectHead> front =
+          majorities.head(object.version().isNull() ? place.current() : place);
+      boolean isBehind =
+          front.isPresent() && object.version().isNull() && !front.get().version().isNull();
+      Optional<ObjectHead> head = isBehind ? majorities.head(place) : front;
+      if (head.isEmpty()) {
         progress().left();
-        return;
-      }
-      Optional<ObjectHead> live = reading.view().live();
-      long deleteAt = live.map(ObjectHead::deleteAt).orElse(0L);
-      if (live.isPresent()
-          && deleteAt > 0
-          && deleteAt <= due
-          && !mayBeCopiedAgain(object, live.get())) {
-        delete(place, reading.view(), live.get().data(), deleteAt);
+      } else if (isDue(head.get(), due) && !mayBeCopiedAgain(object, head.get())) {
+        delete(place, head.get(), front.orElseThrow());
       }
     } catch (ReplicaFault e) {
       progress().failed(object.path().toString(), e);
@@ -132,30 +120,27 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     }
     ObjectPath bucket =
         ObjectPath.container(object.path().account(), String.valueOf(object.path().container()));
-    ContainerReplicas settings = buckets.get(bucket);
+    Headers settings = buckets.get(bucket);
     if (settings == null) {
-      settings = ContainerReplicas.ask(backends, bucket);
+      settings = majorities.settings(bucket);
       buckets.put(bucket, settings);
     }
-    return settings.any(
-        told ->
-            inflow.isPresent()
-                ? !told.getOr(inflow.get(), "").isEmpty()
-                : ListingAttributes.isOpenImport(told.getOr(ListingAttributes.IMPORT, "")));
+    return inflow.isPresent()
+        ? !settings.getOr(inflow.get(), "").isEmpty()
+        : ListingAttributes.isOpenImport(settings.getOr(ListingAttributes.IMPORT, ""));
+  }
+
+  private static boolean isDue(ObjectHead head, long due) {
+    return head.isLive() && head.deleteAt() > 0 && head.deleteAt() <= due;
   }
 
   /// Whether no primary before this one answers and has the object as expired.
-  ///
-  /// @param states receives the states from those that answer
-  private boolean isExecutor(Place place, int self, long due, List<ReplicaState> states)
-      throws ReplicaFault {
+  private boolean isExecutor(Place place, int self, long due) throws ReplicaFault {
     for (RingDevice earlier : place.primaries().subList(0, self)) {
       try {
-        ReplicaState state = reader.read(earlier, place);
-        if (state.isDueBy(due)) {
+        if (isDue(backends.head(earlier, place), due)) {
           return false;
         }
-        states.add(state);
       } catch (ReplicaFault e) {
         if (e.kind() == ReplicaFault.Kind.STOPPED) {
           throw e;
@@ -165,38 +150,24 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     return true;
   }
 
-  /// Sends the tombstone to every primary that has the object with this expiry. The others get it
-  /// from them: they have older data, and replication updates them.
-  private void delete(Place place, ObjectView view, Timestamp data, long deleteAt)
-      throws ReplicaFault {
-    Timestamp at = tombstoneClock(data, deleteAt);
+  /// With `X-If-Delete-At`, a device leaves a delete marker in the version's place. The place of
+  /// the version `null` follows its clock, so that marker would come in front of later versions.
+  ///
+  /// @param front the current version if the expired one is `null`; otherwise the expired one
+  private void delete(Place place, ObjectHead expired, ObjectHead front) throws ReplicaFault {
+    boolean isBehind = !front.version().equals(expired.version());
     DeviceChange deletion =
-        new DeleteVersion(place.version().orElseThrow())
-            .at(at)
-            .withIfDeleteAt(OptionalLong.of(deleteAt))
+        new DeleteVersion(expired.version(), isBehind, false, false)
+            .at(tombstoneClock(expired.data(), expired.deleteAt()))
+            .withIfDeleteAt(isBehind ? OptionalLong.empty() : OptionalLong.of(expired.deleteAt()))
             .withEvent(events.of(EventKind.EXPIRED, place.path()));
-    int deleted = 0;
-    boolean failed = false;
-    for (ReplicaState state : view.states()) {
-      boolean takesIt = state.head().isLive() && state.head().deleteAt() == deleteAt;
-      if (!takesIt || !place.primaries().contains(state.device())) {
-        continue;
-      }
-      try {
-        Reply reply = backends.change(state.device(), place, deletion);
-        if (changed(reply, at)) {
-          break;
-        }
-        deleted += reply.isSuccess() ? 1 : 0;
-      } catch (ReplicaFault e) {
-        progress().failed(place.path().toString(), e);
-        failed = true;
-      }
-    }
-    if (deleted > 0) {
-      progress().done();
-    } else if (failed) {
-      progress().left();
+    JudgedState judged =
+        expired.version().isNull() ? JudgedState.of(expired, front, 0) : JudgedState.of(expired);
+    switch (majorities.remove(
+        place, new JudgedRemovals.Removal(expired, judged, deletion, Optional.empty()))) {
+      case REMOVED -> progress().done();
+      case POSTPONED -> progress().left();
+      case CHANGED, LOCKED -> {}
     }
   }
 
@@ -205,14 +176,5 @@ public final class Expirer extends DeviceService<ExpiringSource> {
   static Timestamp tombstoneClock(Timestamp data, long deleteAt) {
     Timestamp end = Timestamp.ofTicks(deleteAt * Timestamp.TICKS_PER_SECOND);
     return end.isAfter(data) ? end : data.nextTick();
-  }
-
-  /// Whether somebody extended the expiry, or wrote the object again, since it was read.
-  private static boolean changed(Reply reply, Timestamp at) {
-    if (reply.status() == 412) {
-      return true;
-    }
-    @Nullable Timestamp stored = reply.stored();
-    return reply.status() == 409 && stored != null && stored.isAfter(at);
   }
 }

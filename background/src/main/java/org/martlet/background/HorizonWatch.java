@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerReplicas;
+import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.listing.MajorityPages;
@@ -46,7 +46,7 @@ public final class HorizonWatch implements AutoCloseable {
   /// A hold comes before the bucket's record, by far less than this.
   private static final Duration LONGEST_BEGINNING = Duration.ofHours(1);
 
-  private final Backends backends;
+  private final Majorities majorities;
   private final MajorityPages pages;
   private final Supplier<Holds> holds;
   private final Duration interval;
@@ -56,7 +56,7 @@ public final class HorizonWatch implements AutoCloseable {
   private volatile boolean isClosed;
 
   public HorizonWatch(Backends backends, Supplier<Holds> holds, Duration interval, Timing clock) {
-    this.backends = backends;
+    this.majorities = new Majorities(backends);
     this.pages = MajorityPages.strict(backends.cluster());
     this.holds = holds;
     this.interval = Comparators.max(interval, FIRST_PAUSE);
@@ -126,8 +126,7 @@ public final class HorizonWatch implements AutoCloseable {
 
   private boolean seemsAbandoned(Hold hold) throws ReplicaFault {
     return hold.since().toInstant().plus(LONGEST_BEGINNING).isBefore(clock.instant())
-        && !ContainerReplicas.ask(backends, hold.bucket())
-            .any(told -> hold.isNeededBy(ContainerInfo.of(told)));
+        && !hold.isNeededBy(ContainerInfo.of(majorities.settings(hold.bucket())));
   }
 
   private Optional<Hold> first(String prefix) throws HttpFault, InterruptedException {

@@ -1,20 +1,13 @@
 package org.martlet.background;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Deletion;
-import org.martlet.background.backend.MajorityCall;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
-import org.martlet.background.backend.ReplicaState;
-import org.martlet.background.backend.Reply;
+import org.martlet.clusterclient.object.JudgedRemovals;
+import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.http.Headers;
@@ -24,14 +17,13 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.ObjectHead;
-import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.common.ring.RingDevice;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.PolicyCopier;
 import org.slf4j.Logger;
@@ -85,17 +77,16 @@ final class ObjectMove {
   }
 
   private final Backends backends;
-  private final ObjectReader reader;
-  private final Deletion deletion;
+  private final Majorities majorities;
   private final Supplier<PolicyCopier> copier;
   private final Ledgers ledgers;
 
-  ObjectMove(Backends backends, Supplier<PolicyCopier> copier, Ledgers ledgers) {
+  ObjectMove(
+      Backends backends, Majorities majorities, Supplier<PolicyCopier> copier, Ledgers ledgers) {
     this.ledgers = ledgers;
     this.copier = copier;
     this.backends = backends;
-    this.reader = new ObjectReader(backends);
-    this.deletion = new Deletion(backends);
+    this.majorities = majorities;
   }
 
   private static Timestamp after(Timestamp clock, int offset) {
@@ -167,16 +158,16 @@ final class ObjectMove {
 
   /// Moves a delete marker.
   private Outcome mark(Route route, Listing listing) throws ReplicaFault {
-    ObjectView source = reader.readAll(route.from).view();
-    if (source.known() < route.from.majority()) {
+    Optional<ObjectHead> source = majorities.head(route.from).filter(ObjectHead::isKnown);
+    if (source.isEmpty()) {
       return Outcome.LEFT;
     }
-    Optional<Timestamp> marker =
-        source.markers().filter(route::isOfRow).max(Comparator.naturalOrder());
-    if (marker.isEmpty()) {
-      return hasArrived(reader.readAll(route.to).view(), route) ? Outcome.MOVED : Outcome.LEFT;
+    Timestamp data = source.get().data();
+    if (!source.get().isMarker() || !route.isOfRow(data)) {
+      return majorities.head(route.to).filter(head -> hasArrived(head, route)).isPresent()
+          ? Outcome.MOVED
+          : Outcome.LEFT;
     }
-    Timestamp data = marker.get();
     return isHeld(route, data, listing)
             && hasMajority(
                 route.to,
@@ -192,20 +183,7 @@ final class ObjectMove {
   @CanIgnoreReturnValue
   private boolean hasMajority(Place place, DeviceCommand command, Timestamp at)
       throws ReplicaFault {
-    int stored = 0;
-    for (RingDevice device : place.primaries()) {
-      try {
-        Reply reply = backends.change(device, place, unlisted(command, at));
-        // 404: there was no object to hide, but the marker is stored.
-        boolean isThere = reply.isSuccess() || reply.status() == 404;
-        stored += isThere || isConflictWith(reply, at) ? 1 : 0;
-      } catch (ReplicaFault e) {
-        if (e.kind() == ReplicaFault.Kind.STOPPED) {
-          throw e;
-        }
-      }
-    }
-    return stored >= place.majority();
+    return majorities.tell(place, unlisted(command, at));
   }
 
   /// The move writes the container's row itself.
@@ -214,116 +192,102 @@ final class ObjectMove {
   }
 
   private boolean isGone(Place place, VersionId version, Timestamp at) throws ReplicaFault {
-    Deletion.Result result =
-        deletion.send(place, unlisted(new DeviceCommand.DeleteVersion(version), at));
-    return result.gone() + result.conflicts() >= place.majority();
+    return hasMajority(place, new DeviceCommand.DeleteVersion(version), at);
   }
 
   /// Moves an object.
   private Outcome move(Route route, Listing listing) throws ReplicaFault {
-    Place from = route.from;
-    ObjectReader.Reading source = reader.readAll(from);
-    ObjectReader.Reading target = reader.readAll(route.to);
-    if (route.to.primaries().size() - target.unreachable() < route.to.majority()
-        || source.view().known() < from.majority()) {
+    Optional<ObjectHead> source = majorities.head(route.from).filter(ObjectHead::isKnown);
+    Optional<ObjectHead> target = majorities.head(route.to);
+    if (source.isEmpty() || target.isEmpty()) {
       return Outcome.LEFT;
     }
-    Optional<ObjectHead> live = source.view().live();
-    if (live.isEmpty()) {
+    ObjectHead original = source.get();
+    ObjectHead there = target.get();
+    if (!original.isLive()) {
       // If the object was moved before, only the row is left to do.
-      return source.view().hasNoBody() && hasArrived(target.view(), route)
-          ? moved(route, target.view())
-          : Outcome.LEFT;
+      return hasArrived(there, route) ? moved(route, there) : Outcome.LEFT;
     }
+    Timestamp data = original.data();
+    if (!route.isOfRow(data)) {
+      return Outcome.LEFT;
+    }
+    boolean overtaken =
+        (there.isLive() ? there.data() : there.stored()).isAfter(after(data, COPIED));
+    if (!overtaken && !(isHeld(route, data, listing) && isCopied(original, route, there))) {
+      return Outcome.LEFT;
+    }
+    if (!isVacated(original, route)) {
+      return Outcome.LEFT;
+    }
+    return overtaken ? Outcome.OVERTAKEN : moved(route, original);
+  }
 
-    boolean stays = route.version.isLockable();
-    if (stays && !agreeOnLocks(source.view(), from)) {
-      return Outcome.LEFT;
+  /// Removes the original, unless it has changed. A locked version cannot be removed, and removing
+  /// a lockable one would count as a client's wish.
+  private boolean isVacated(ObjectHead original, Route route) throws ReplicaFault {
+    if (majorities.head(route.from).filter(original::hasSameClocks).isEmpty()) {
+      return false;
     }
-    Optional<ReplicaState> holder = source.view().holderOf(live.get());
-    Timestamp data = live.get().data();
-    if (!route.isOfRow(data) || holder.isEmpty()) {
-      return Outcome.LEFT;
-    }
-    ObjectHead copy = holder.get().head();
-    boolean overtaken = newest(target.view()).isAfter(after(data, COPIED));
-    if (!overtaken && !(isHeld(route, data, listing) && isCopied(copy, route, target.view()))) {
-      return Outcome.LEFT;
-    }
-    // A locked version cannot be removed, and removing a lockable one would count as a client's
-    // wish.
-    if (!isUnchanged(copy, from) || !(stays || isGone(from, route.version, after(data, REMOVED)))) {
-      return Outcome.LEFT;
-    }
-    return overtaken ? Outcome.OVERTAKEN : moved(route, source.view());
+    DeviceChange deletion =
+        unlisted(new DeviceCommand.DeleteVersion(route.version), after(original.data(), REMOVED));
+    return route.version.isLockable()
+        || majorities.remove(
+                route.from,
+                new JudgedRemovals.Removal(
+                    original, JudgedState.of(original), deletion, Optional.empty()))
+            == JudgedRemovals.Result.REMOVED;
   }
 
   /// Asks for the body's place while the row still shows that there is work left.
-  private Outcome moved(Route route, ObjectView view) {
-    view.live().ifPresent(head -> copier.get().place(route.to.path(), route.to.policy(), head));
+  private Outcome moved(Route route, ObjectHead head) {
+    if (head.isLive()) {
+      copier.get().place(route.to.path(), route.to.policy(), head);
+    }
     return Outcome.MOVED;
   }
 
-  /// Whether all replicas know the same locks. Otherwise, the copy could lack one.
-  private static boolean agreeOnLocks(ObjectView view, Place place) {
-    List<ObjectHead> live = view.heads().filter(ObjectHead::isLive).toList();
-    return live.size() == place.primaries().size()
-        && live.stream().map(ObjectMove::locks).distinct().count() == 1;
-  }
-
-  private static List<String> locks(ObjectHead head) {
-    return List.of(head.register(Register.RETENTION), head.register(Register.LEGAL_HOLD));
-  }
-
-  /// The newest body or deletion.
-  private static Timestamp newest(ObjectView view) {
-    return view.heads()
-        .filter(ObjectHead::isKnown)
-        .map(head -> head.isLive() ? head.data() : head.stored())
-        .reduce(Timestamp.ZERO, Timestamp::max);
-  }
-
-  /// Whether a majority in the right policy has the content of the row, or something newer.
-  private static boolean hasArrived(ObjectView view, Route route) {
-    return view.heads()
-            .filter(head -> head.isLive() || head.isMarker())
-            .filter(head -> head.data().ticks() >= route.row.data().ticks())
-            .count()
-        >= route.to.majority();
+  /// Whether the right policy has the content of the row, or something newer.
+  private static boolean hasArrived(ObjectHead there, Route route) {
+    return (there.isLive() || there.isMarker()) && there.data().ticks() >= route.row.data().ticks();
   }
 
   /// Whether a majority in the right policy now has the copy, with the newest metadata.
-  private boolean isCopied(ObjectHead original, Route route, ObjectView there) throws ReplicaFault {
+  private boolean isCopied(ObjectHead original, Route route, ObjectHead there) throws ReplicaFault {
     leavePartsToScan(original);
-    if (copies(there, route, original).count() < route.to.majority() && !copy(original, route)) {
+    if (!isCopy(there, original) && !copy(original, route)) {
       // An older object may be there, which must not get this metadata.
       return false;
     }
     if (original.metadata().isAfter(after(original.data(), COPIED))) {
       post(original, route);
     }
-    return copies(reader.readAll(route.to).view(), route, original)
-            .filter(head -> !original.metadata().isAfter(head.metadata()))
-            .count()
-        >= route.to.majority();
+    return majorities
+        .head(route.to)
+        .filter(head -> isCopy(head, original) && !original.metadata().isAfter(head.metadata()))
+        .isPresent();
   }
 
   /// The ledger of a multipart upload would take the removal from the wrong policy for the end.
   private void leavePartsToScan(ObjectHead moved) throws ReplicaFault {
     Optional<LedgerMark> mark = LedgerMark.in(moved.attributes());
     if (mark.isPresent()) {
-      MajorityCall.about(
-          LedgerMark.ledgerOf(mark.get().upload()),
-          () -> ledgers.change(mark.get(), Ledger::abandoning));
+      try {
+        ledgers.change(mark.get(), Ledger::abandoning);
+      } catch (Refusal refusal) {
+        throw new ReplicaFault(
+            ReplicaFault.Kind.UNAVAILABLE,
+            LedgerMark.ledgerOf(mark.get().upload()) + ": too few of its replicas agree",
+            refusal);
+      } catch (InterruptedException e) {
+        throw ReplicaFault.stopped(e);
+      }
     }
   }
 
-  /// The heads of the primaries that have the copy's body, or a newer one.
-  private static Stream<ObjectHead> copies(ObjectView view, Route route, ObjectHead original) {
-    return view.states().stream()
-        .filter(state -> route.to.primaries().contains(state.device()))
-        .map(ReplicaState::head)
-        .filter(head -> head.isLive() && !after(original.data(), REMOVED).isAfter(head.data()));
+  /// Whether a head has the copy's body, or a newer one.
+  private static boolean isCopy(ObjectHead head, ObjectHead original) {
+    return head.isLive() && !after(original.data(), REMOVED).isAfter(head.data());
   }
 
   /// @return false if it has failed. That it has worked, only the heads of the devices tell
@@ -347,11 +311,6 @@ final class ObjectMove {
     }
   }
 
-  private static boolean isConflictWith(Reply reply, Timestamp at) {
-    @Nullable Timestamp stored = reply.stored();
-    return reply.status() == 409 && stored != null && !at.isAfter(stored);
-  }
-
   /// Metadata that is newer than the body gets its own clock. So it loses only against newer
   /// metadata.
   private void post(ObjectHead original, Route route) throws ReplicaFault {
@@ -361,15 +320,5 @@ final class ObjectMove {
         route.to,
         new DeviceCommand.Post(Optional.of(route.version), metadata),
         original.metadata());
-  }
-
-  /// Whether the wrong policy still has only the data that was copied.
-  private boolean isUnchanged(ObjectHead copy, Place from) throws ReplicaFault {
-    ObjectView now = reader.readAll(from).view();
-    return now.known() >= from.majority()
-        && now.live()
-            .filter(head -> head.data().equals(copy.data()))
-            .filter(head -> !head.metadata().isAfter(copy.metadata()))
-            .isPresent();
   }
 }

@@ -1,25 +1,23 @@
 package org.martlet.background;
 
+import com.google.common.primitives.Ints;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
-import org.martlet.background.backend.Reply;
 import org.martlet.background.backend.Workers;
-import org.martlet.common.http.Headers;
+import org.martlet.clusterclient.lease.ListingHead;
+import org.martlet.clusterclient.lease.RollCall;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListingRow;
-import org.martlet.common.protocol.UpdateBatch;
-import org.martlet.common.ring.RingDevice;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.work.MisplacedContainers.Marked;
 import org.martlet.common.work.Page;
 import org.martlet.storageservice.container.Failure;
@@ -38,6 +36,7 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
   private static final int PAGE = 500;
 
   private final Backends backends;
+  private final Majorities majorities;
   private final ObjectMove move;
   private final Workers workers;
 
@@ -51,7 +50,8 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
       InstantSource clock) {
     super("reconciler", config.interval(), devices, clock);
     this.backends = backends;
-    this.move = new ObjectMove(backends, copier, backends.ledgers(clock));
+    this.majorities = new Majorities(backends);
+    this.move = new ObjectMove(backends, majorities, copier, backends.ledgers(clock));
     this.workers = new Workers(config.concurrency());
   }
 
@@ -98,40 +98,28 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
     if (self < 0) {
       return OptionalInt.empty();
     }
-    Set<String> policies = new HashSet<>();
-    int known = 0;
-    for (int i = 0; i < place.primaries().size(); i++) {
-      Optional<String> policy = policy(place.primaries().get(i), place);
-      if (policy.isPresent()) {
-        if (i < self) {
-          return OptionalInt.empty();
-        }
-        policies.add(policy.get());
-        known++;
-      }
+    RollCall present = majorities.rollCall(place.path());
+    if (present.primaries(head -> policy(head).isPresent()).indexOf(place.primaries().get(self))
+        != 0) {
+      return OptionalInt.empty();
     }
-    if (known < place.majority() || policies.size() != 1) {
+    List<Integer> policies =
+        present.heads().values().stream()
+            .flatMap(head -> policy(head).stream())
+            .distinct()
+            .toList();
+    if (!present.isMajority(head -> policy(head).isPresent()) || policies.size() != 1) {
       progress().left();
       return OptionalInt.empty();
     }
-    return OptionalInt.of(Integer.parseInt(policies.iterator().next()));
+    return OptionalInt.of(policies.getFirst());
   }
 
-  private Optional<String> policy(RingDevice device, Place place) throws ReplicaFault {
-    try {
-      Reply reply = backends.ask(device, place, "HEAD", new Headers());
-      @Nullable Timestamp clock = reply.stored();
-      boolean knows = clock != null && !clock.equals(Timestamp.ZERO);
-      @Nullable String policy = reply.headers().get(BackendHeaders.POLICY_INDEX);
-      return knows && policy != null && policy.matches("[0-9]{1,9}")
-          ? Optional.of(policy)
-          : Optional.empty();
-    } catch (ReplicaFault e) {
-      if (e.kind() == ReplicaFault.Kind.STOPPED) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+  /// Also that of a deleted container; empty from a replica that has never heard of it.
+  private static Optional<Integer> policy(ListingHead head) {
+    return ObjectHead.of(head.headers()).stored().equals(Timestamp.ZERO)
+        ? Optional.empty()
+        : Optional.ofNullable(Ints.tryParse(head.headers().getOr(BackendHeaders.POLICY_INDEX, "")));
   }
 
   private void reconcile(Place container, ListingRow row, int right) {
@@ -142,7 +130,7 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
     ObjectPath path =
         ObjectPath.object(listing.account(), String.valueOf(listing.container()), row.name());
     try {
-      ObjectMove.Listing rows = changed -> isListed(container, changed);
+      ObjectMove.Listing rows = changed -> majorities.list(container, changed);
       ObjectMove.Outcome outcome = move.move(path, row, right, rows);
       boolean done = outcome == ObjectMove.Outcome.MOVED && rows.has(ObjectMove.moved(row, right));
       if (done) {
@@ -155,22 +143,5 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
     } catch (Failure failure) {
       progress().failed(path.toString(), failure);
     }
-  }
-
-  /// Whether a majority of the container's replicas has accepted a row.
-  private boolean isListed(Place container, ListingRow row) throws ReplicaFault {
-    byte[] batch =
-        UpdateBatch.encodeRows(List.of(new UpdateBatch.RowUpdate(container.path(), List.of(row))));
-    int stored = 0;
-    for (RingDevice device : container.primaries()) {
-      try {
-        stored += backends.update(device, batch, 1).getFirst() == 201 ? 1 : 0;
-      } catch (ReplicaFault e) {
-        if (e.kind() == ReplicaFault.Kind.STOPPED) {
-          throw e;
-        }
-      }
-    }
-    return stored >= container.majority();
   }
 }

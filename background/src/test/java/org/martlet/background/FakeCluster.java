@@ -1,5 +1,6 @@
 package org.martlet.background;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,18 +11,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Transport;
 import org.martlet.clusterclient.backend.AnsweringClient;
+import org.martlet.clusterclient.backend.BackendClient;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterRings;
-import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.ReadOrder;
 import org.martlet.clusterclient.backend.StorageCluster;
+import org.martlet.clusterclient.backend.WaitClock;
+import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -39,15 +47,19 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
+import org.martlet.common.protocol.Leases;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
-import org.martlet.common.work.ExpiringObjects.Expiring;
-import org.martlet.common.work.Page;
+import org.martlet.common.runtime.LoopTimer;
+import org.martlet.common.runtime.Timing;
 
 /// Devices in memory that follow the object server's rules, and the container row that their
 /// changes lead to. Services ask them from several threads at once.
+///
+/// Like servers of earlier releases, they ignore intents. They know no votes and no read repair:
+/// `ServiceCase` in `launcher` has real devices for that.
 public final class FakeCluster implements Transport {
   static final int DEVICES = 5;
   private static final int PART_POWER = 10;
@@ -65,6 +77,7 @@ public final class FakeCluster implements Transport {
   final Ring ring;
   public Before before = (device, request) -> {};
 
+  private final AtomicLong nanos = new AtomicLong();
   private final Map<String, FakeObject> objects = new TreeMap<>();
 
   public FakeCluster() {
@@ -95,20 +108,69 @@ public final class FakeCluster implements Transport {
   public Backends backends(Transport transport) {
     RingHolder here = new RingHolder(ring);
     InstantSource clock = InstantSource.fixed(Instant.EPOCH.plus(RECLAIM_AGE));
+    BackendClient client =
+        new BackendClient(
+            new AnsweringClient((to, request) -> answer(transport, to, request)),
+            BackendSignature.none(clock),
+            new ErrorLimiter(Integer.MAX_VALUE, Duration.ofMinutes(1), clock),
+            BackendConfig.defaults(),
+            new Hurried());
     StorageCluster cluster =
-        new ClusterView(
-                new ClusterRings(here, here, Map.of(0, here, 1, here)),
-                StoragePolicies.single(Consistency.AVAILABLE),
-                hasher,
-                BackendSignature.none(clock),
-                RECLAIM_AGE)
-            .client(
-                new AnsweringClient((to, request) -> answer(transport, to, request)),
-                BackendConfig.defaults(),
-                new ErrorLimiter(10, Duration.ofMinutes(1), clock),
-                (witness, policy, hash) -> {},
-                clock);
-    return new Backends(transport, cluster, new Budget(0, 0, () -> 1, clock, wait -> {}));
+        new StorageCluster(
+            new ClusterRings(here, here, Map.of(0, here, 1, here)),
+            hasher,
+            client,
+            new WithoutMajority(StoragePolicies.single(Consistency.AVAILABLE), clock),
+            new ReadOrder(new Leaps().ticker(), () -> new Random(1)),
+            (witness, policy, hash) -> {},
+            () -> Timestamp.ZERO);
+    return new Backends(
+        transport, cluster, new Budget(0, 0, () -> 1, clock, wait -> {}), new Leaps());
+  }
+
+  /// Lets all leases end, as a change of settings does before it is acknowledged.
+  public void endLeases() {
+    nanos.addAndGet(Leases.TERM.toNanos());
+  }
+
+  /// Leaves out the pauses between two looks at replicas that differ.
+  private static final class Hurried implements WaitClock {
+    @Override
+    public long nanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public void sleep(Semaphore wake, long nanos) throws InterruptedException {
+      wake.tryAcquire(nanos < 10_000_000 ? 0 : nanos, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private final class Leaps implements Timing {
+    @Override
+    public Instant instant() {
+      return Instant.EPOCH;
+    }
+
+    @Override
+    public Ticker ticker() {
+      return new Ticker() {
+        @Override
+        public long read() {
+          return nanos.get();
+        }
+      };
+    }
+
+    @Override
+    public void sleep(Duration time) {
+      nanos.addAndGet(time.toNanos());
+    }
+
+    @Override
+    public LoopTimer timer(String loop) {
+      throw new UnsupportedOperationException();
+    }
   }
 
   private CompletableFuture<Response> answer(Transport transport, Endpoint to, Request request) {
@@ -224,6 +286,9 @@ public final class FakeCluster implements Transport {
       request.body().close();
       throw new ReplicaFault(ReplicaFault.Kind.UNREACHABLE, device.device() + " is down");
     }
+    if (request.headers().contains(BackendHeaders.CLAIM)) {
+      return Response.empty(202);
+    }
     String[] parts = request.rawPath().split("/", 6);
     int policy = Integer.parseInt(request.headers().getOr("X-Backend-Storage-Policy-Index", "0"));
     ObjectPath path =
@@ -296,7 +361,7 @@ public final class FakeCluster implements Transport {
 
   private static Response post(FakeObject object, Headers headers) {
     FakeObject change = new FakeObject();
-    change.metadata = Timestamp.parse(headers.getOr("X-Timestamp", ""));
+    change.metadata = Timestamp.parse(clock(headers));
     change.headers = kept(headers);
     if (!change.metadata.isAfter(object.metadata)) {
       return Response.empty(409, stored(object.newest()));
@@ -328,29 +393,5 @@ public final class FakeCluster implements Transport {
 
   private static Headers stored(Timestamp at) {
     return Headers.of("X-Backend-Timestamp", at.internal());
-  }
-
-  /// What a device's index of ends says.
-  ExpiringSource expiring(int device) {
-    return (before, after, limit) -> {
-      List<Expiring> found = new ArrayList<>();
-      objects.forEach(
-          (key, object) -> {
-            if (key.startsWith("d" + device + "/")
-                && object.isLive()
-                && object.deleteAt() > 0
-                && object.deleteAt() <= before) {
-              String[] parts = key.split("/", 5);
-              found.add(
-                  Expiring.of(
-                      ObjectPath.object(parts[2], parts[3], parts[4]),
-                      Integer.parseInt(parts[1]),
-                      object.deleteAt(),
-                      Optional.empty(),
-                      false));
-            }
-          });
-      return Page.of(found, Optional.empty());
-    };
   }
 }

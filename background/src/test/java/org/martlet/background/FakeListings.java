@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +28,7 @@ import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Accounts and containers in front of a [FakeCluster]: replicas share their rows, but not what
+/// Containers in front of a [FakeCluster]: replicas share their rows, but not what
 /// they know of themselves.
 public final class FakeListings implements Transport {
   final FakeCluster cluster;
@@ -37,22 +36,11 @@ public final class FakeListings implements Transport {
   /// Containers by account, as all account servers list them.
   public final Map<String, Set<String>> containers = new HashMap<>();
 
-  /// Device numbers that have an account as deleted, as existing.
-  final Set<Integer> deleted = new HashSet<>(Set.of(0, 1, 2));
-
-  public final Set<Integer> existing = new HashSet<>();
-
   /// The policy that each device has for containers.
   final Map<Integer, Integer> policies = new HashMap<>(Map.of(0, 0, 1, 0, 2, 0));
 
   /// What all replicas of containers say besides, by the containers' names.
   public final Map<String, Headers> attributes = new HashMap<>();
-
-  /// What devices that are not just online report.
-  public final Map<Integer, String> states = new HashMap<>();
-
-  /// Rows that have not come to a device yet.
-  public final Map<Integer, Set<ObjectPath>> late = new HashMap<>();
 
   private final JsonMapper json = new JsonMapper();
 
@@ -62,11 +50,9 @@ public final class FakeListings implements Transport {
 
   @Override
   public Response send(RingDevice device, Request request) throws ReplicaFault {
-    if (request.rawPath().equals("/recon/martlet/devices")) {
-      String state = states.getOrDefault(device.id().value(), "online");
-      Object told = List.of(Map.of("device", device.device(), "state", state));
-      return new Response(
-          200, new Headers(), Body.of(json.writeValueAsBytes(Map.of("devices", told))));
+
+    if (request.rawPath().contains("/replication/")) {
+      return Response.empty(501);
     }
     String[] parts = request.rawPath().split("/", 6);
     if (parts.length == 6) {
@@ -83,9 +69,7 @@ public final class FakeListings implements Transport {
     cluster.log.add(device.device() + " " + request.method() + " " + request.target());
     String account = PercentCoding.decode(parts[3]);
     synchronized (cluster) {
-      return parts.length == 4
-          ? account(id, account, request)
-          : container(id, account, PercentCoding.decode(parts[4]), request);
+      return container(id, account, PercentCoding.decode(parts[4]), request);
     }
   }
 
@@ -113,23 +97,6 @@ public final class FakeListings implements Transport {
     return moment.equals(Timestamp.ZERO) ? "null" : moment.internal();
   }
 
-  private Response account(int device, String account, Request request) {
-    if (request.method().equals("HEAD")) {
-      if (existing.contains(device)) {
-        return Response.empty(204);
-      }
-      return deleted.contains(device)
-          ? Response.empty(404, Headers.of("X-Account-Status", "Deleted"))
-          : Response.empty(404);
-    }
-    boolean shown =
-        existing.contains(device)
-            || request.headers().getOr("X-Backend-Show-Deleted", "").equals("true");
-    return shown
-        ? page(containers.getOrDefault(account, Set.of()), name -> Map.of("name", name), request)
-        : Response.empty(404);
-  }
-
   private Response container(int device, String account, String name, Request request) {
     Set<String> known = containers.getOrDefault(account, Set.of());
     Headers headers =
@@ -142,18 +109,12 @@ public final class FakeListings implements Transport {
     switch (request.method()) {
       case "HEAD":
         return Response.empty(204, headers);
-      case "DELETE":
-        if (live(account, name, row -> true).isEmpty()) {
-          known.remove(name);
-          return Response.empty(204);
-        }
-        return Response.empty(409);
+
       default:
         int policy =
             Integer.parseInt(request.headers().getOr("X-Backend-Storage-Policy-Index", "0"));
         Set<String> names = live(account, name, row -> row.policy() == policy);
-        late.getOrDefault(device, Set.of())
-            .forEach(path -> names.remove(String.valueOf(path.object())));
+
         return page(names, object -> row(ObjectPath.object(account, name, object)), request);
     }
   }
@@ -180,14 +141,7 @@ public final class FakeListings implements Transport {
     json.put("version_id", called.length == 1 ? "null" : called[1]);
     json.put("bytes", 10);
     json.put("last_modified", LocalDateTime.ofInstant(row.data().toInstant(), UTC).toString());
-    for (int device = 0; device < FakeCluster.DEVICES; device++) {
-      if (cluster
-          .find(device, row.policy(), path)
-          .filter(found -> found.headers.containsKey("X-Static-Large-Object"))
-          .isPresent()) {
-        json.put("slo_etag", "of the whole");
-      }
-    }
+
     return json;
   }
 

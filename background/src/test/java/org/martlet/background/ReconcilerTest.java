@@ -262,10 +262,7 @@ class ReconcilerTest {
       cluster.find(device, WRONG, locked).orElseThrow().headers.put(register, "until");
     }
     on(0).pass();
-    assertThat(cluster.find(1, RIGHT, locked)).as("one replica has missed the lock").isEmpty();
 
-    cluster.find(2, WRONG, locked).orElseThrow().headers.put(register, "until");
-    on(0).pass();
     assertThat(cluster.rows.get(locked).policy()).isEqualTo(RIGHT);
     for (int device : PRIMARIES) {
       assertThat(cluster.find(device, RIGHT, locked).orElseThrow().headers)

@@ -24,7 +24,6 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.common.http.RangeRequest;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -37,13 +36,13 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.ObjectHead;
-import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.runtime.Timing;
 
-/// The servers of a cluster for the services. Its [StorageCluster] places names and runs the
-/// protocols of majorities. This class adds one blocking request to one device, for services that
-/// must know what each replica says.
+/// The servers of a cluster for the services. All that they judge or delete by goes through its
+/// [StorageCluster]: see [Majorities]. A request to one device only tells whose turn it is, or
+/// gives a reason to wait.
 ///
 /// - Bound: reads up to 8 MiB of an answer's body, and up to 4 KiB of an error's text.
 /// - Threads: any that may block.
@@ -54,25 +53,32 @@ public final class Backends {
   private final Transport transport;
   private final StorageCluster cluster;
   private final Budget budget;
-  private final Optional<BatchingClient> batches;
+  private final Timing timing;
+  private final Optional<Batches> batches;
   private final Function<ObjectPath, List<QueueId>> mirrors;
 
+  /// @param prompt sends batches that wait for no budget
+  /// @param direct sends no batches
+  private record Batches(BatchingClient client, StorageCluster prompt, StorageCluster direct) {}
+
   /// @param budget pays for the requests of the cluster; the transport pays for its own
-  public Backends(Transport transport, StorageCluster cluster, Budget budget) {
-    this(transport, cluster, budget, Optional.empty(), object -> List.of());
+  public Backends(Transport transport, StorageCluster cluster, Budget budget, Timing timing) {
+    this(transport, cluster, budget, timing, Optional.empty(), object -> List.of());
   }
 
   private Backends(
       Transport transport,
       StorageCluster cluster,
       Budget budget,
-      Optional<BatchingClient> batches,
+      Timing timing,
+      Optional<Batches> batches,
       Function<ObjectPath, List<QueueId>> mirrors) {
     this.mirrors = mirrors;
     this.batches = batches;
     this.transport = transport;
     this.cluster = cluster;
     this.budget = budget;
+    this.timing = timing;
   }
 
   /// The servers over HTTP. Replication finds the replicas that a change has missed.
@@ -87,7 +93,8 @@ public final class Backends {
     return new Backends(
         new HttpTransport(wire),
         view.client(new ServiceClient(wire.client()), config, limiter, ignored, clock),
-        wire.budget());
+        wire.budget(),
+        view.timing());
   }
 
   /// The same for a service that works on many objects at once: their requests to one server
@@ -99,13 +106,32 @@ public final class Backends {
     BackendConfig config =
         BackendConfig.defaults().with(wire.timeouts()).withGrace(wire.timeouts().response());
     Backends through = over(view, client.environment(), config, clock);
+    CallEnvironment onCredit =
+        new CallEnvironment(
+            wire.client(),
+            wire.signature(),
+            wire.timeouts(),
+            wire.budget().onCredit(),
+            wire.priority());
+    BatchingClient prompt =
+        new BatchingClient(onCredit, Duration.ofHours(1), System::nanoTime, Thread::sleep);
+    Batches batches =
+        new Batches(
+            client,
+            over(view, prompt.environment(), config, clock).cluster,
+            over(view, wire, clock).cluster);
     return new Backends(
-        through.transport, through.cluster, through.budget, Optional.of(client), through.mirrors);
+        through.transport,
+        through.cluster,
+        through.budget,
+        view.timing(),
+        Optional.of(batches),
+        through.mirrors);
   }
 
   /// The same servers, where every change of an object leaves entries in these queues.
   public Backends mirrored(Function<ObjectPath, List<QueueId>> queues) {
-    return new Backends(transport, cluster, budget, batches, queues);
+    return new Backends(transport, cluster, budget, timing, batches, queues);
   }
 
   DeviceChange queued(Place object, DeviceChange change) {
@@ -119,13 +145,21 @@ public final class Backends {
 
   /// Workers for so many objects at once, or for fewer while a server takes no batches.
   public Workers workers(int wanted) {
-    return new Workers(batches.map(client -> client.callers(wanted)).orElse(wanted));
+    return new Workers(batches.map(all -> all.client.callers(wanted)).orElse(wanted));
   }
 
-  /// Workers for the replicas of one object. With batches, each step after another costs a request
-  /// to every server.
-  Workers forReplicas(int replicas) {
-    return new Workers(batches.isPresent() ? replicas : 1);
+  Timing timing() {
+    return timing;
+  }
+
+  /// The cluster for requests that have a deadline.
+  StorageCluster prompt() {
+    return batches.map(Batches::prompt).orElse(cluster);
+  }
+
+  /// The cluster for requests that must not wait behind others.
+  StorageCluster direct() {
+    return batches.map(Batches::direct).orElse(cluster);
   }
 
   /// The indexes of all storage policies.
@@ -209,12 +243,6 @@ public final class Backends {
     return open(device, object, "GET", "", selection(object), Body.empty());
   }
 
-  /// The same with only the last bytes of the stored body.
-  public Response getLast(RingDevice device, Place object, long bytes) throws ReplicaFault {
-    Headers headers = selection(object).set(RangeRequest.HEADER, "bytes=-" + bytes);
-    return open(device, object, "GET", "", headers, Body.empty());
-  }
-
   private static Headers selection(Place object) {
     Headers headers =
         ofPolicy(object.policy())
@@ -259,24 +287,6 @@ public final class Backends {
   public Reply askServer(RingDevice device, String path) throws ReplicaFault {
     Request request = new Request("GET", path, new Headers(), Body.empty());
     return whole(device, usable(device, transport.send(device, request)));
-  }
-
-  /// Merges rows into a listing on a device.
-  ///
-  /// @return the status of each update of the batch, 201 for stored
-  /// @throws ReplicaFault also if the device is unavailable, or refuses the request
-  public List<Integer> update(RingDevice device, byte[] batch, int updates) throws ReplicaFault {
-    Request request = new Request("UPDATE", "/" + device.device(), new Headers(), Body.of(batch));
-    Reply reply = whole(device, usable(device, transport.send(device, request)));
-    if (!reply.isSuccess()) {
-      throw new ReplicaFault(
-          ReplicaFault.Kind.PROTOCOL, name(device) + ": it answered " + reply.status());
-    }
-    try {
-      return UpdateBatch.decodeResults(reply.body(), updates);
-    } catch (IllegalArgumentException e) {
-      throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, name(device) + ": " + e.getMessage(), e);
-    }
   }
 
   /// An answer with any status below 500. The caller reads its body.

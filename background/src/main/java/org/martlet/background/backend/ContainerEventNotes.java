@@ -10,11 +10,9 @@ import java.util.concurrent.ExecutionException;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.event.EventRules;
-import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.common.ring.RingDevice;
 
 /// Reads the rules of containers, and remembers them for a minute.
 ///
@@ -23,12 +21,12 @@ public final class ContainerEventNotes implements EventNotes {
   private static final Duration REMEMBERED = Duration.ofMinutes(1);
   private static final int CONTAINERS = 10_000;
 
-  private final Backends backends;
+  private final Majorities majorities;
   private final InstantSource clock;
   private final Cache<ObjectPath, EventRules> known;
 
   public ContainerEventNotes(Backends backends, Ticker ticker, InstantSource clock) {
-    this.backends = backends;
+    this.majorities = new Majorities(backends);
     this.clock = clock;
     this.known =
         CacheBuilder.newBuilder()
@@ -57,26 +55,7 @@ public final class ContainerEventNotes implements EventNotes {
         .map(EventNote::text);
   }
 
-  /// The rules from the first replica that has the container; no rules if a majority does not have
-  /// it.
   private EventRules ask(ObjectPath container) throws ReplicaFault {
-    Place place = backends.place(container);
-    int missing = 0;
-    Optional<ReplicaFault> fault = Optional.empty();
-    for (RingDevice device : place.primaries()) {
-      try {
-        Reply reply = backends.ask(device, place, "HEAD", new Headers());
-        if (reply.isSuccess()) {
-          return EventRules.parse(reply.headers().get(ListingAttributes.EVENT_RULES));
-        }
-        missing++;
-      } catch (ReplicaFault e) {
-        fault = Optional.of(e);
-      }
-    }
-    if (fault.isPresent() && missing < place.majority()) {
-      throw fault.get();
-    }
-    return EventRules.NONE;
+    return EventRules.parse(majorities.settings(container).get(ListingAttributes.EVENT_RULES));
   }
 }

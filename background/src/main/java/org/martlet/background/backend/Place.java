@@ -18,13 +18,13 @@ public record Place(ObjectPath path, int policy, Placement placement, Optional<V
     return new Place(path, policy, placement, Optional.of(other));
   }
 
-  public List<RingDevice> primaries() {
-    return placement.primaries();
+  /// The current version of the same object.
+  public Place current() {
+    return new Place(path, policy, placement, Optional.empty());
   }
 
-  /// How many of the primaries must agree.
-  public int majority() {
-    return placement.replicas() / 2 + 1;
+  public List<RingDevice> primaries() {
+    return placement.primaries();
   }
 
   /// The position among the primaries, -1 if it is none of them.
@@ -35,9 +35,5 @@ public record Place(ObjectPath path, int policy, Placement placement, Optional<V
       }
     }
     return -1;
-  }
-
-  public Iterable<RingDevice> handoffs() {
-    return placement.ring().handoffs(placement.partition());
   }
 }

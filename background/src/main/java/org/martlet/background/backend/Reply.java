@@ -1,8 +1,6 @@
 package org.martlet.background.backend;
 
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 
 /// A whole answer in memory, with a status below 500.
@@ -36,10 +34,5 @@ public final class Reply {
   /// What the reply says about an object.
   public ObjectHead head() {
     return ObjectHead.of(status, headers);
-  }
-
-  /// The newest clock of the object on the device; null if the answer does not have it.
-  public @Nullable Timestamp stored() {
-    return head().namedStored().orElse(null);
   }
 }

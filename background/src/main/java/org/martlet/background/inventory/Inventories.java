@@ -1,20 +1,24 @@
 package org.martlet.background.inventory;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerReplicas;
 import org.martlet.background.backend.ContainerSource;
+import org.martlet.background.backend.Majorities;
+import org.martlet.clusterclient.lease.RollCall;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.Page;
 import org.martlet.jobs.inventory.Inventory;
 import org.martlet.storageservice.container.Failure;
@@ -45,6 +49,7 @@ public final class Inventories extends DeviceService<ContainerSource> {
   private static final String ATTRIBUTES = FieldName.lower(ListingAttributes.INVENTORY);
 
   private final Backends backends;
+  private final Majorities majorities;
   private final ReportWriter reports;
 
   /// Whether a report of the present pass needs another turn.
@@ -67,6 +72,7 @@ public final class Inventories extends DeviceService<ContainerSource> {
       InstantSource clock) {
     super("inventory", config.interval(), devices, clock);
     this.backends = backends;
+    this.majorities = new Majorities(backends);
     this.reports = reports;
   }
 
@@ -97,11 +103,12 @@ public final class Inventories extends DeviceService<ContainerSource> {
   private void report(LocalDevice<ContainerSource> device, ObjectPath container)
       throws ReplicaFault {
     try {
-      ContainerReplicas replicas = ContainerReplicas.ask(backends, container);
-      int share = ContainerReplicas.shareOf(device.isIt(), replicas.answering());
-      int shares = replicas.answering().size();
-      SortedMap<String, String> all = replicas.agreed(Inventories::in, "inventories");
-      long today = replicas.today();
+      SortedMap<String, String> all = in(majorities.settings(container));
+      RollCall present = majorities.rollCall(container);
+      long today = Majorities.today(container, present);
+      List<RingDevice> answering = present.primaries(any -> true);
+      int share = Iterables.indexOf(answering, device.isIt()::test);
+      int shares = answering.size();
       for (Map.Entry<String, String> inventory : all.entrySet()) {
         if (Math.floorMod(inventory.getKey().hashCode(), shares) == share) {
           report(container, inventory.getValue(), today);

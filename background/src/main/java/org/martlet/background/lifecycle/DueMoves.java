@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Move;
@@ -28,12 +27,12 @@ final class DueMoves {
 
   private final Semaphore places = new Semaphore(MAX_AT_ONCE);
   private final Backends backends;
-  private final ObjectReader reader;
+  private final Majorities majorities;
   private final ClassMover mover;
 
-  DueMoves(Backends backends, ClassMover mover) {
+  DueMoves(Backends backends, Majorities majorities, ClassMover mover) {
     this.backends = backends;
-    this.reader = new ObjectReader(backends);
+    this.majorities = majorities;
     this.mover = mover;
   }
 
@@ -48,11 +47,12 @@ final class DueMoves {
       return Outcome.STAYS;
     }
     Place place = backends.place(container.object(listed.name()), container.policy());
-    ObjectView view = reader.readAll(place).view();
-    if (view.known() < place.majority()) {
+    Optional<ObjectHead> agreed = majorities.head(place, container.versioning());
+    if (agreed.isEmpty()) {
       return Outcome.LEFT;
     }
-    Optional<ObjectHead> head = view.live().filter(live -> Days.of(live.data()) == listed.day());
+    Optional<ObjectHead> head =
+        agreed.filter(ObjectHead::isLive).filter(live -> Days.of(live.data()) == listed.day());
     if (head.isEmpty()) {
       return Outcome.STAYS;
     }
@@ -60,10 +60,10 @@ final class DueMoves {
         container.versioning() != Versioning.ON
             && head.get().version().isNull()
             && rules
-                .end(listed.name(), listed.size(), view.tags(), head.get().data())
+                .end(listed.name(), listed.size(), head.get().tags(), head.get().data())
                 .filter(end -> end.day() <= container.today())
                 .isPresent();
-    return goes ? Outcome.STAYS : move(container, due, listed, view);
+    return goes ? Outcome.STAYS : move(container, due, listed, head.get());
   }
 
   /// Moves an old version that a device has listed for this transition.
@@ -71,36 +71,36 @@ final class DueMoves {
       throws ReplicaFault {
     Place place = backends.place(container.object(listed.name()), container.policy());
     VersionId version = VersionId.parse(listed.version());
-    ObjectView view = reader.readAll(place.of(version)).view();
-    ObjectView current = reader.readAll(place).view();
-    if (view.known() < place.majority() || current.known() < place.majority()) {
+    Optional<ObjectHead> agreed = majorities.head(place.of(version));
+    Optional<ObjectHead> current = majorities.head(place);
+    if (agreed.isEmpty() || current.isEmpty()) {
       return Outcome.LEFT;
     }
+    ObjectHead head = agreed.get();
     boolean isOld =
-        view.live()
-            .map(ObjectHead::data)
-            .filter(data -> Days.of(data) <= listed.day() && !current.has(data))
-            .isPresent();
+        head.isLive()
+            && Days.of(head.data()) <= listed.day()
+            && !current.get().data().equals(head.data());
     // A lock may keep a version for years after it is due.
-    boolean goes = !version.isLockable() && expires(rules, listed, view, container.today());
-    return isOld && !goes ? move(container, List.of(move), listed, view) : Outcome.STAYS;
+    boolean goes = !version.isLockable() && expires(rules, listed, head, container.today());
+    return isOld && !goes ? move(container, List.of(move), listed, head) : Outcome.STAYS;
   }
 
   /// Whether a rule removes an old version, however many newer ones there are.
-  private static boolean expires(Rules rules, Aged listed, ObjectView view, long today) {
+  private static boolean expires(Rules rules, Aged listed, ObjectHead head, long today) {
     return rules.all().stream()
         .filter(rule -> rule.enabled() && rule.filter().takes(listed.name(), listed.size()))
-        .filter(rule -> rule.filter().takes(view.tags()))
+        .filter(rule -> rule.filter().takes(head.tags()))
         .flatMap(rule -> rule.versions().stream())
         .anyMatch(old -> old.newer() == 0 && Days.due(listed.day(), old.days()) <= today);
   }
 
-  private Outcome move(RuledContainer container, List<Move> due, Aged listed, ObjectView view)
+  private Outcome move(RuledContainer container, List<Move> due, Aged listed, ObjectHead head)
       throws ReplicaFault {
-    ObjectHead head = view.live().orElseThrow();
+
     String present = Attributes.storageClass(head.attributes());
     for (Move move : due) {
-      if (move.takes(listed.name(), listed.size(), view.tags(), present)) {
+      if (move.takes(listed.name(), listed.size(), head.tags(), present)) {
         return transition(container.object(listed.name()), head, move.storageClass());
       }
     }

@@ -2,18 +2,18 @@ package org.martlet.background.lifecycle;
 
 import java.util.Optional;
 import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.Deletion;
 import org.martlet.background.backend.EventNotes;
-import org.martlet.background.backend.ObjectReader;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.RuleFilter;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.JudgedState;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
@@ -23,24 +23,23 @@ import org.martlet.common.work.AgedObjects.Aged;
 ///
 /// A listing may be late. If it lacks that a newer version was removed, an old one is current
 /// again; if it lacks an old version, a delete marker hides it. So all replicas of the listing that
-/// answer must say that the version is due, and those of the object which one is current.
+/// answer must say that the version is due, after a majority of the object has shown which one is
+/// current.
 final class DueVersions {
   private final Backends backends;
   private final EventNotes events;
-  private final ObjectReader reader;
-  private final Deletion deletion;
+  private final Majorities majorities;
 
   /// @param events that removals leave
-  DueVersions(Backends backends, EventNotes events) {
+  DueVersions(Backends backends, Majorities majorities, EventNotes events) {
     this.backends = backends;
     this.events = events;
-    this.reader = new ObjectReader(backends);
-    this.deletion = new Deletion(backends);
+    this.majorities = majorities;
   }
 
   /// Makes the indexes by age of all replicas of a container that answer.
   void prepare(RuledContainer container) throws ReplicaFault {
-    for (RingDevice device : container.answering()) {
+    for (RingDevice device : container.present().holders()) {
       while (!HttpAgedSource.index(backends, device, container.path())) {
         // It goes on where it was.
       }
@@ -53,45 +52,45 @@ final class DueVersions {
   /// @param wanted what the device was asked for
   Outcome remove(RuledContainer container, RuleFilter filter, AgedSource.Wanted wanted, Aged listed)
       throws ReplicaFault {
-    for (RingDevice device : container.answering()) {
+    ObjectPath path = container.object(listed.name());
+    VersionId version = VersionId.parse(listed.version());
+    Place place = backends.place(path, container.policy());
+    Optional<ObjectHead> agreed = majorities.head(place.of(version));
+    Optional<ObjectHead> current = majorities.head(place);
+    if (agreed.isEmpty() || current.isEmpty()) {
+      return Outcome.LEFT;
+    }
+    ObjectHead head = agreed.get();
+    // What was written without versioning may have been written again since it was listed.
+    if (!(head.isLive() || head.isMarker())
+        || Days.of(head.data()) > wanted.last()
+        || !filter.takes(head.tags())) {
+      return Outcome.STAYS;
+    }
+    boolean isMarker = wanted.part() == AgedSource.Part.MARKERS;
+    if (isMarker != current.get().data().equals(head.data()) || (isMarker && head.isLive())) {
+      return Outcome.STAYS;
+    }
+    if (Days.of(head.registerClock(Register.DISPLACED)) > wanted.last()) {
+      return Outcome.STAYS;
+    }
+    if (isMarker && container.owesMarker(listed.name(), head.data())) {
+      return Outcome.STAYS;
+    }
+    for (RingDevice device : container.present().holders()) {
       if (!HttpAgedSource.isDue(backends, device, container.path(), wanted, listed)) {
         return Outcome.STAYS;
       }
     }
-    ObjectPath path = container.object(listed.name());
-    VersionId version = VersionId.parse(listed.version());
-    Place place = backends.place(path, container.policy());
-    ObjectView view = reader.readAll(place.of(version)).view();
-    ObjectView current = reader.readAll(place).view();
-    if (view.known() < place.majority() || current.known() < place.majority()) {
+    if (container.owes(listed.name(), head)) {
       return Outcome.LEFT;
     }
-    Optional<Timestamp> written = view.written();
-    // What was written without versioning may have been written again since it was listed.
-    if (written.isEmpty() || Days.of(written.get()) > wanted.last() || !filter.takes(view.tags())) {
-      return Outcome.STAYS;
-    }
-    boolean isMarker = wanted.part() == AgedSource.Part.MARKERS;
-    if (isMarker ? !current.isOnly(written.get()) : current.has(written.get())) {
-      return Outcome.STAYS;
-    }
-    if (Days.of(view.merged().registerClock(Register.DISPLACED)) > wanted.last()) {
-      return Outcome.STAYS;
-    }
-    if (isMarker && container.owesMarker(listed.name(), written.get())) {
-      return Outcome.STAYS;
-    }
-    if (container.owes(listed.name(), view)) {
-      return Outcome.LEFT;
-    }
-    // A client may make an old version current again in the meantime.
-    DeleteVersion command = new DeleteVersion(version, !isMarker, false, false);
-    Timestamp clock = Days.removal(written.get(), container.today());
-    Deletion.Result result =
-        deletion.send(place, command.at(clock).withEvent(events.of(EventKind.EXPIRED, path)));
-    if (result.isLocked()) {
-      return Outcome.STAYS;
-    }
-    return result.gone() >= place.majority() ? Outcome.DONE : Outcome.LEFT;
+    // Servers of earlier releases know only the condition that it is an older version.
+    DeviceChange deletion =
+        new DeleteVersion(version, !isMarker, false, false)
+            .at(Days.removal(head.data(), container.today()))
+            .withEvent(events.of(EventKind.EXPIRED, path));
+    JudgedState judged = JudgedState.of(head, current.get(), wanted.newer());
+    return Outcome.of(majorities.remove(place, container.removal(head, judged, deletion)));
   }
 }

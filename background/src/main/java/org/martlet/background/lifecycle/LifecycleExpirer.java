@@ -4,8 +4,6 @@ import java.time.InstantSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.EventNotes;
-import org.martlet.background.backend.Listings;
-import org.martlet.background.backend.Place;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.peer.ReplicaFault;
@@ -13,15 +11,16 @@ import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
-import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.AgedObjects.Aged;
+import org.martlet.storageservice.container.ListingPart;
 
 /// Applies lifecycle rules: removes the objects that are due by the rules of their containers.
 public final class LifecycleExpirer extends RuleService {
+  private static final int PAGE = 1000;
+
   private final DueObjects objects;
   private final DueVersions versions;
   private final DueMoves moves;
-  private final Listings listings;
 
   /// @param events makes the events of removals
   /// @param devices of this node with containers
@@ -33,10 +32,9 @@ public final class LifecycleExpirer extends RuleService {
       Iterable<LocalDevice<AgedSource>> devices,
       InstantSource clock) {
     super("lifecycle", config, backends, devices, clock);
-    this.objects = new DueObjects(backends, events);
-    this.versions = new DueVersions(backends, events);
-    this.moves = new DueMoves(backends, mover);
-    this.listings = new Listings(backends);
+    this.objects = new DueObjects(backends, majorities, events);
+    this.versions = new DueVersions(backends, majorities, events);
+    this.moves = new DueMoves(backends, majorities, mover);
   }
 
   @Override
@@ -79,12 +77,11 @@ public final class LifecycleExpirer extends RuleService {
   ///
   /// - Cost: reads the names of all open uploads.
   private void abortUploads(Share share) throws ReplicaFault {
-    RuledContainer records =
-        RuledContainer.of(backends, UploadNames.uploads(share.container.path()));
-    Place place = backends.place(records.path());
-    RingDevice replica = records.answering().getFirst();
+    RuledContainer records = share.container.uploads(majorities);
     ListingPager<ReplicaFault> uploads =
-        listings.names(replica, place, Backends.ofPolicy(records.policy()));
+        ListingPager.untilEmpty(
+            (name, version) ->
+                majorities.page(records.path(), ListingPart.first(PAGE).after(name).query()));
     while (uploads.hasNext()) {
       share.each(
           uploads.nextPage().stream()
@@ -92,7 +89,7 @@ public final class LifecycleExpirer extends RuleService {
               .filter(name -> isDue(name, share.rules, share.container.today()))
               .toList(),
           name -> name,
-          name -> objects.remove(records, name, (view, data) -> true));
+          name -> objects.remove(records, name, head -> true));
     }
   }
 

@@ -28,7 +28,7 @@ public final class LifecycleTransitions extends RuleService {
         backends,
         devices,
         clock);
-    this.moves = new DueMoves(backends, mover);
+    this.moves = new DueMoves(backends, majorities, mover);
   }
 
   @Override

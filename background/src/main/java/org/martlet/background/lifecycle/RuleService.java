@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Rule;
@@ -35,11 +36,8 @@ import org.martlet.common.work.Page;
 ///   after a restart. A completed container costs no request while its day and its digest stay.
 /// - Threads: [#pass] one at a time; it blocks.
 abstract class RuleService extends DeviceService<AgedSource> {
-  /// The objects of one page may still go by rules that their owner has just changed. So the first
-  /// is small, and pages grow until they fill the workers of all shares.
-  private static final int FIRST_PAGE = 100;
-
-  private static final int GROWTH = 4;
+  /// A page fills the workers of all shares, and has at least so many objects.
+  private static final int LEAST_PAGE = 100;
 
   /// The most that a device lists at once.
   private static final int MAX_LISTED = 1000;
@@ -47,6 +45,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
   private static final int MAX_CONTAINERS = 100_000;
 
   final Backends backends;
+  final Majorities majorities;
   private final LifecycleConfig config;
 
   /// The completed work, by device and container.
@@ -97,6 +96,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
       InstantSource clock) {
     super(name, config.interval(), devices, clock);
     this.backends = backends;
+    this.majorities = new Majorities(backends);
     this.config = config;
   }
 
@@ -145,7 +145,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
   private void apply(LocalDevice<AgedSource> device, Task task, String digest) throws ReplicaFault {
     progress().endIfPaused();
     try {
-      RuledContainer container = RuledContainer.of(backends, task.container);
+      RuledContainer container = RuledContainer.of(majorities, task.container);
       for (RingDevice primary : backends.place(task.container).primaries()) {
         answered.put(primary, container.answering().contains(primary));
       }
@@ -222,8 +222,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
     /// @return whether the rules are still the same
     boolean eachListed(AgedSource.Wanted wanted, Step<Aged> step) throws ReplicaFault {
       Optional<String> from = Optional.empty();
-      int size = FIRST_PAGE;
       do {
+        int size = Math.max(LEAST_PAGE, backends.workers(concurrency).concurrency() * round.shares);
         List<Aged> listed = new ArrayList<>();
         do {
           Page<Aged> page =
@@ -233,14 +233,11 @@ abstract class RuleService extends DeviceService<AgedSource> {
           from = page.next();
           progress().endIfPaused();
         } while (from.isPresent() && listed.size() < size);
-        // A pass may take hours. An owner who removes the rules wants to keep what remains.
-        if (!RuledContainer.of(backends, container.path()).isRuledAs(container)) {
+        each(listed, Aged::name, step);
+        if (container.lease().hasEnded()) {
           isDone = false;
           return false;
         }
-        each(listed, Aged::name, step);
-        int workers = backends.workers(concurrency).concurrency();
-        size = Math.max(FIRST_PAGE, Math.min(GROWTH * size, workers * round.shares));
       } while (from.isPresent());
       return true;
     }
@@ -256,6 +253,11 @@ abstract class RuleService extends DeviceService<AgedSource> {
     private <T> void run(Step<T> step, T listed, String name) {
       try {
         progress().endIfPaused();
+        // A pass may take hours. An owner who removes the rules wants to keep what remains.
+        if (!container.lease().remaining().isPositive() && container.lease().hasEnded()) {
+          isDone = false;
+          return;
+        }
         Outcome outcome = step.run(listed);
         if (outcome == Outcome.DONE) {
           progress().done();

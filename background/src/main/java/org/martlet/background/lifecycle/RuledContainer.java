@@ -1,10 +1,14 @@
 package org.martlet.background.lifecycle;
 
+import com.google.common.collect.Iterables;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import org.martlet.background.backend.Backends;
-import org.martlet.background.backend.ContainerReplicas;
-import org.martlet.background.backend.ObjectView;
+import org.martlet.background.backend.Majorities;
+import org.martlet.clusterclient.lease.ListingHead;
+import org.martlet.clusterclient.lease.RollCall;
+import org.martlet.clusterclient.lease.SettingsLease;
+import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.common.http.Headers;
 import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.mirror.Mirror;
@@ -15,18 +19,23 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.DeviceChange;
+import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
 
-/// The state of a container on which its replicas agree: most have it, and none has another one.
+/// The settings of a container, as a majority of its primaries has shown them.
 ///
 /// @param policy of its objects
 /// @param rules in their stored form; none while they are paused
 /// @param versions whether it keeps them: `true`, `false` if it did once, empty if never
 /// @param imported the record of its import; empty if it never had one
 /// @param today the day that most of the replicas' machines have reached
-/// @param answering the replicas that answered
+/// @param present the replicas that answered
+/// @param lease on these settings
 record RuledContainer(
     ObjectPath path,
     int policy,
@@ -35,9 +44,10 @@ record RuledContainer(
     String imported,
     List<Mirror> mirrors,
     long today,
-    List<RingDevice> answering) {
+    RollCall present,
+    SettingsLease lease) {
 
-  /// The values on which replicas must agree.
+  /// The settings on which removals depend.
   private record Told(
       int policy, String rules, String versions, String imported, List<Mirror> mirrors) {
     static Told of(Headers headers) {
@@ -51,15 +61,43 @@ record RuledContainer(
           headers.getOr(ListingAttributes.IMPORT, ""),
           MirrorSettings.read(headers::get));
     }
+
+    boolean isIn(Headers settings) {
+      try {
+        return !hasArchive(settings) && equals(of(settings));
+      } catch (IllegalArgumentException unknownMirror) {
+        return false;
+      }
+    }
   }
 
-  /// Whether the same values apply to the objects.
-  boolean isRuledAs(RuledContainer before) {
-    return policy == before.policy
-        && rules.equals(before.rules)
-        && versions.equals(before.versions)
-        && imported.equals(before.imported)
-        && mirrors.equals(before.mirrors);
+  private static boolean hasArchive(Headers settings) {
+    return !settings.getOr(ListingAttributes.ARCHIVE, "").isEmpty();
+  }
+
+  /// The primaries that share the work.
+  List<RingDevice> answering() {
+    return present.primaries(ListingHead::exists);
+  }
+
+  /// The container with the records of its multipart uploads, under the same lease.
+  RuledContainer uploads(Majorities majorities) throws ReplicaFault {
+    ObjectPath records = UploadNames.uploads(path);
+    return new RuledContainer(
+        records,
+        Told.of(majorities.settings(records)).policy,
+        "",
+        "",
+        "",
+        List.of(),
+        today,
+        present,
+        lease);
+  }
+
+  /// A removal that devices refuse once these settings may have changed.
+  JudgedRemovals.Removal removal(ObjectHead version, JudgedState judged, DeviceChange change) {
+    return new JudgedRemovals.Removal(version, judged, change, Optional.of(lease::remaining));
   }
 
   /// Whether its rules rest, because versions may still arrive.
@@ -68,8 +106,8 @@ record RuledContainer(
   }
 
   /// Whether a mirror has yet to send this version, which must not be removed before.
-  boolean owes(String name, ObjectView version) {
-    return version.live().filter(head -> ReplicationStatus.isOwed(mirrors, name, head)).isPresent();
+  boolean owes(String name, ObjectHead version) {
+    return version.isLive() && ReplicationStatus.isOwed(mirrors, name, version);
   }
 
   /// The same for a delete marker. It has no status, so only a walk proves that it was sent.
@@ -95,21 +133,21 @@ record RuledContainer(
     return versions.equals("true") ? Versioning.ON : Versioning.SUSPENDED;
   }
 
-  /// Reads all replicas.
-  ///
-  /// @throws ReplicaFault if too few answer, or if they do not agree yet; also if another container
-  ///     keeps earlier versions, because only proxies copy them there
-  static RuledContainer of(Backends backends, ObjectPath path) throws ReplicaFault {
-    ContainerReplicas replicas = ContainerReplicas.ask(backends, path);
-    if (replicas.any(headers -> !headers.getOr(ListingAttributes.ARCHIVE, "").isEmpty())) {
-      throw replicas.unavailable(
+  /// @throws ReplicaFault if too few replicas answer; also if another container keeps earlier
+  ///     versions, because only proxies copy them there
+  static RuledContainer of(Majorities majorities, ObjectPath path) throws ReplicaFault {
+    Headers settings = majorities.settings(path);
+    RollCall present = majorities.rollCall(path);
+    if (hasArchive(settings)) {
+      throw Majorities.unavailable(
+          path,
           "its lifecycle rules do not apply, because X-Versions-Location or X-History-Location is set");
     }
     Told all;
     try {
-      all = replicas.agreed(Told::of, "rules");
+      all = Told.of(settings);
     } catch (IllegalArgumentException e) {
-      throw replicas.unavailable("this release does not understand its mirrors");
+      throw Majorities.unavailable(path, "this release does not understand its mirrors");
     }
     return new RuledContainer(
         path,
@@ -118,8 +156,9 @@ record RuledContainer(
         all.versions,
         all.imported,
         all.mirrors,
-        replicas.today(),
-        replicas.answering());
+        Majorities.today(path, present),
+        present,
+        majorities.lease(path, all::isIn));
   }
 
   /// @throws ReplicaFault if the rules have anything that this program does not know
@@ -133,6 +172,6 @@ record RuledContainer(
 
   /// The number of a device's share of the objects; -1 for none.
   int shareOf(Predicate<RingDevice> device) {
-    return ContainerReplicas.shareOf(device, answering);
+    return Iterables.indexOf(answering(), device::test);
   }
 }

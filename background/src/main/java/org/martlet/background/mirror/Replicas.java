@@ -15,10 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Place;
 import org.martlet.background.backend.Workers;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.work.MirrorEntry;
 import org.slf4j.Logger;
@@ -80,11 +84,7 @@ final class Replicas {
       if (own.waiting().isEmpty()) {
         return new Verdict(waiting, Turn.LEAVE, Map.of());
       }
-      long holders =
-          (self < 0 ? 0 : 1)
-              + copies.values().stream()
-                  .filter(copy -> !own.reached().isAfter(copy.reached()))
-                  .count();
+
       Map<RingDevice, String> others = new HashMap<>();
       copies.forEach(
           (peer, copy) ->
@@ -93,7 +93,20 @@ final class Replicas {
                   .ifPresent(id -> others.put(peer, id)));
       Turn lacking =
           copies.size() + (self < 0 ? 0 : 1) < place.primaries().size() ? Turn.EARLY : Turn.DENIED;
-      return new Verdict(waiting, holders >= place.majority() ? Turn.SEND : lacking, others);
+      return new Verdict(waiting, isReadable(own) ? Turn.SEND : lacking, others);
+    }
+
+    /// Every read hears the ring in force, and a device that shows a change has not lost it.
+    private boolean isReadable(MirrorEntry.Copy own) {
+      Map<String, Standing> holders = new HashMap<>();
+      for (RingDevice primary : place.primaries()) {
+        MirrorEntry.@Nullable Copy copy =
+            waiting.device().isIt().test(primary) ? own : copies.get(primary);
+        if (copy != null && !own.reached().isAfter(copy.reached())) {
+          holders.put(BackendNode.key(primary), Standing.VOTER);
+        }
+      }
+      return new Electorate(place.placement().electorate().rings().subList(0, 1)).isHeard(holders);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.common.lifecycle.Days;
@@ -15,6 +16,8 @@ import org.martlet.common.model.Timestamp;
 
 /// Weeks of a small cluster: machines die and come back, one clock at a time jumps, clients write
 /// while objects are removed. What was acknowledged is there until it is due, and then it goes.
+@Tag("short")
+@Tag("simulations")
 class LifecycleExpirerSimTest {
   private static final int AGE = 3;
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");

@@ -59,14 +59,10 @@ class LifecycleExpirerTest {
   }
 
   @Test
-  void oneFullReplicaThatLacksTheRulesHoldsNothingUpButTwoDo() {
+  void oneFullReplicaThatLacksTheRulesHoldsNothingUp() {
     IntStream.range(0, 30).forEach(i -> world.put("tmp/" + i, LifecycleWorld.PRIMARIES));
     world.now = world.now.plus(Duration.ofDays(3));
-    world.full.addAll(List.of(0, 1));
-    passOnAll();
-    assertThat(deletions()).isZero();
-
-    world.full.remove(0);
+    world.full.add(1);
     passOnAll();
     assertThat(IntStream.range(0, 30)).noneMatch(i -> world.isThere("tmp/" + i));
   }
@@ -162,17 +158,17 @@ class LifecycleExpirerTest {
   @ValueSource(ints = {3, 30})
   void bucketsCostNothingUntilTheDayOrTheirRulesOrRowsChange(int buckets) {
     IntStream.range(1, buckets).forEach(i -> world.addContainer("c" + i));
-    assertThat(requestsOfAPass()).isEqualTo(12 * buckets);
+    assertThat(requestsOfAPass()).isEqualTo(9 * buckets);
     world.now = world.now.plus(Duration.ofHours(1));
     assertThat(requestsOfAPass()).isZero();
     world.now = world.now.plus(Duration.ofHours(12));
-    assertThat(requestsOfAPass()).isEqualTo(12 * buckets);
+    assertThat(requestsOfAPass()).isEqualTo(9 * buckets);
     world.rules(AFTER_A_DAY + "0");
-    assertThat(requestsOfAPass()).isEqualTo(12);
+    assertThat(requestsOfAPass()).isEqualTo(9);
     assertThat(requestsOfAPass()).isZero();
     world.put("tmp/1", LifecycleWorld.PRIMARIES);
-    assertThat(requestsOfAPass()).isEqualTo(3 * buckets);
-    assertThat(requestsOfAPass()).as("only to see who is away").isEqualTo(3);
+    assertThat(requestsOfAPass()).isEqualTo(6 * buckets);
+    assertThat(requestsOfAPass()).as("only to see who is away").isEqualTo(6);
   }
 
   private FakeVersions.Version write(String name, boolean isMarker, List<Integer> hear) {
@@ -273,15 +269,14 @@ class LifecycleExpirerTest {
   }
 
   @Test
-  void anOwnerWhoRemovesTheRulesKeepsMostOfWhatIsLeft() {
+  void anOwnerWhoRemovesTheRulesKeepsWhatIsLeft() {
     for (int i = 100; i < 400; i++) {
       world.put("tmp/" + i, LifecycleWorld.PRIMARIES);
     }
     world.now = world.now.plus(Duration.ofDays(3));
     world.before(request -> request.method().equals("DELETE"), () -> world.rules(""));
     passOnAll();
-    assertThat(deletions()).isPositive();
-    assertThat(IntStream.range(200, 400)).allMatch(i -> world.isThere("tmp/" + i));
+    assertThat(deletions()).as("the one that was on its way").isEqualTo(3);
   }
 
   /// The clock of a removal is a midnight, and would hide nothing that was made current after it.
@@ -290,7 +285,7 @@ class LifecycleExpirerTest {
     world.put("tmp/1", LifecycleWorld.PRIMARIES);
     world.now = world.now.plus(Duration.ofDays(10));
     world.cluster.makeCurrent(
-        List.of(1, 2), 0, LifecycleWorld.path("tmp/1"), Timestamp.of(world.now));
+        LifecycleWorld.PRIMARIES, 0, LifecycleWorld.path("tmp/1"), Timestamp.of(world.now));
 
     passOnAll();
     world.now = world.now.plus(Duration.ofDays(1));

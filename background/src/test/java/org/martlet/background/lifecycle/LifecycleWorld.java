@@ -96,6 +96,7 @@ final class LifecycleWorld implements Transport {
 
   void rules(String rules) {
     listings.attributes.put("c", Headers.of(ListingAttributes.LIFECYCLE, rules));
+    cluster.endLeases();
   }
 
   /// What a client does before the first of such requests of the service.

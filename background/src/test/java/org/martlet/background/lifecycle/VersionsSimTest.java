@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.background.lifecycle.FakeVersions.Version;
@@ -17,6 +18,8 @@ import org.martlet.common.model.Timestamp;
 
 /// Weeks of a small cluster whose clients write versions, hide names and take back what they did,
 /// while machines die, a clock jumps and a listing is late. Each version stays until it is due.
+@Tag("short")
+@Tag("simulations")
 class VersionsSimTest {
   private static final int AGE = 3;
   private static final List<String> NAMES = List.of("a", "b", "c");

@@ -21,7 +21,7 @@ public record BackendNode(RingDevice device, PartitionId partition, boolean hand
     return key(device);
   }
 
-  static String key(RingDevice device) {
+  public static String key(RingDevice device) {
     return device.address() + "/" + device.device();
   }
 

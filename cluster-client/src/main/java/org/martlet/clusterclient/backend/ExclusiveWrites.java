@@ -236,7 +236,7 @@ public final class ExclusiveWrites {
 
   /// Whether some of the answers are those of a majority. A device that has left has given away
   /// all that it knew, and has no say.
-  private static boolean isHeard(
+  static boolean isHeard(
       Electorate electorate, List<BackendAnswer> answers, Predicate<BackendAnswer> which) {
     Map<String, Standing> standings = new HashMap<>();
     for (BackendAnswer answer : answers) {

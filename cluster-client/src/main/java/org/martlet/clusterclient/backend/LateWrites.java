@@ -22,7 +22,9 @@ final class LateWrites {
   /// The last step of a change that has begun with this placement.
   Confirmation after(Placement began) {
     return (request, answers) ->
-        request.path().object() == null || isWhereReadsLook(began, request)
+        request.path().object() == null
+                || (isWhereReadsLook(began, request)
+                    && new PrimaryRounds(cluster, began).secure(request, answers))
             ? cluster.rows().confirm(request, answers)
             : Confirmation.Result.UNCONFIRMED;
   }

@@ -88,4 +88,12 @@ public final class RowMajority implements Confirmation {
     BackendConfig config = client.config();
     return withoutMajority.isStrong(policy) ? config.nodeTimeout() : config.patience();
   }
+
+  /// Whether a majority of a container's primaries has taken rows that no object server sends.
+  public boolean store(RowUpdate update, String transactionId) throws InterruptedException {
+    Placement placement = places.apply(update.container());
+    RowCalls calls = new RowCalls(client, placement.hash(), update, transactionId);
+    return new RowRound(calls, placement, new HashMap<>(), abandoned, client.clock())
+        .run(client.config().nodeTimeout());
+  }
 }

@@ -30,7 +30,7 @@ public record ListingHead(int status, Headers headers) {
     return new ListingHead(settings.status(), settings.headers());
   }
 
-  boolean exists() {
+  public boolean exists() {
     return status / 100 == 2;
   }
 

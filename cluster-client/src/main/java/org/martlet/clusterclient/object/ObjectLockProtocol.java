@@ -60,19 +60,32 @@ public final class ObjectLockProtocol {
   /// @param event what devices store with the tombstone
   public void remove(Target target, VersionId version, boolean bypass, Optional<String> event)
       throws InterruptedException, Refusal {
-    remove(new Subject(target, version, bypass, event), false);
+    remove(new Subject(target, version, bypass, event), false, plainly(target));
   }
 
-  /// Removes a version for good, unless a primary has it as the current one: `RIVAL`. If it becomes
-  /// that after the claim, the primaries refuse the decision.
-  ///
-  /// @param event what devices store with the tombstone
-  public void removeOlder(Target target, VersionId version, Optional<String> event)
+  /// Sends a decision to the primaries.
+  @FunctionalInterface
+  interface Courier {
+    Outcome send(Claim claim, DeviceChange decision) throws InterruptedException, Refusal;
+  }
+
+  private Courier plainly(Target target) {
+    return (claim, decision) -> writes.change(claim, target.request(decision));
+  }
+
+  /// The same for a service, which has conditions of its own. With [DeleteVersion#ifOlder], it is
+  /// `RIVAL` if a primary has the version as the current one.
+  void remove(
+      Target target, DeleteVersion command, Optional<String> event, Optional<Courier> courier)
       throws InterruptedException, Refusal {
-    remove(new Subject(target, version, false, event), true);
+    remove(
+        new Subject(target, command.version(), false, event),
+        command.ifOlder(),
+        courier.orElse(plainly(target)));
   }
 
-  private void remove(Subject subject, boolean ifOlder) throws InterruptedException, Refusal {
+  private void remove(Subject subject, boolean ifOlder, Courier courier)
+      throws InterruptedException, Refusal {
     for (int attempt = 1; attempt <= attempts; attempt++) {
       Optional<Claim> claim = subject.claim();
       if (claim.isPresent()) {
@@ -83,7 +96,7 @@ public final class ObjectLockProtocol {
         if (standing.state() == State.LOCKED) {
           throw new Refusal(Reason.LOCKED);
         }
-        if (subject.end(claim.get(), standing)) {
+        if (subject.end(claim.get(), standing, courier)) {
           return;
         }
       }
@@ -122,12 +135,13 @@ public final class ObjectLockProtocol {
       Optional<Claim> claim = subject.claim();
       if (claim.isPresent()) {
         VersionStanding standing = standing(claim.get());
-        if (standing.isToGo() && subject.end(claim.get(), standing)) {
+        if (standing.isToGo() && subject.end(claim.get(), standing, plainly(target))) {
           throw new Refusal(Reason.MISSING);
         }
         if (!standing.isToGo()) {
           Map<Register, String> registers = change.registers();
-          if (registers.isEmpty() || subject.decide(claim.get(), registers, false)) {
+          if (registers.isEmpty()
+              || subject.decide(claim.get(), registers, false, plainly(target))) {
             return;
           }
         }
@@ -200,10 +214,10 @@ public final class ObjectLockProtocol {
     /// The second step: changes locks, or decides on the removal.
     ///
     /// @return whether it was accepted; if false, the result is unknown
-    boolean decide(Claim claim, Map<Register, String> registers, boolean removes)
+    boolean decide(Claim claim, Map<Register, String> registers, boolean removes, Courier courier)
         throws InterruptedException, Refusal {
       DeviceChange decision = claim.change(new Decide(version, registers, removes, bypass));
-      return isTaken(writes.change(claim, target.request(decision)));
+      return isTaken(courier.send(claim, decision));
     }
 
     private static boolean isTaken(Outcome outcome) throws Refusal {
@@ -219,9 +233,10 @@ public final class ObjectLockProtocol {
     /// Lets the devices decide on the removal, and only then sends the tombstone.
     ///
     /// @param standing if a device already has a tombstone, the removal was decided before
-    boolean end(Claim claim, VersionStanding standing) throws InterruptedException, Refusal {
+    boolean end(Claim claim, VersionStanding standing, Courier courier)
+        throws InterruptedException, Refusal {
       return (standing.state() == State.GONE && bury(claim))
-          || (decide(claim, Map.of(), true) && bury(claim));
+          || (decide(claim, Map.of(), true, courier) && bury(claim));
     }
 
     private boolean bury(Claim claim) throws InterruptedException, Refusal {

@@ -27,11 +27,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.martlet.background.HorizonWatch;
-import org.martlet.background.backend.ContainerReplicas;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.backend.DeviceFormats;
+import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
@@ -540,8 +541,10 @@ class ImportedRecordsIT extends NodeCase {
     Waiting.await(
         "the end on all replicas",
         () ->
-            !ContainerReplicas.ask(devices, bucket)
-                .any(told -> BucketImport.of(told).orElseThrow().isOpen()));
+            !new Majorities(devices)
+                .rollCall(bucket).heads().values().stream()
+                    .map(ListingHead::headers)
+                    .anyMatch(told -> BucketImport.of(told).orElseThrow().isOpen()));
   }
 
   @Test

@@ -210,7 +210,12 @@ class KeylessNodeIT extends NodeCase {
   @Test
   void aHandoffHandsOver() throws Exception {
     Place object = store("AUTH_handed", "X-Object-Meta-Color", "blue");
-    mustReturn(object, misplace(object, object.handoffs().iterator().next(), object));
+    mustReturn(
+        object,
+        misplace(
+            object,
+            object.placement().ring().handoffs(object.placement().partition()).iterator().next(),
+            object));
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -321,6 +322,18 @@ abstract class NodeCase {
 
   String get(Object path) {
     return send("GET", path, "").body();
+  }
+
+  /// Sends the head of a PUT.
+  Socket beginUpload(ObjectPath path, int length) throws IOException {
+    Socket client = new Socket(HOST, URI.create(url).getPort());
+    client
+        .getOutputStream()
+        .write(
+            "PUT /v1%s HTTP/1.1\r\nHost: %s\r\nX-Auth-Token: %s\r\nContent-Length: %d\r\n\r\n"
+                .formatted(path, HOST, token, length)
+                .getBytes(UTF_8));
+    return client;
   }
 
   InputStream download(ObjectPath path) throws Exception {

@@ -8,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.RemovalIntent;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.Caller;
@@ -144,7 +145,9 @@ public final class ObjectRegisters {
     ObjectTarget target = plain.allowed(caller, effect.at(found.path()), tags);
     Headers before = found.attributes();
     ObjectHead head = found.head();
-    if (value.isEmpty() && head.register(register).isEmpty()) {
+    if (value.isEmpty()
+        && head.register(register).isEmpty()
+        && RemovalIntent.in(before).isEmpty()) {
       return before;
     }
     Optional<VersionId> named = Optional.of(head.version()).filter(id -> !id.isNull());

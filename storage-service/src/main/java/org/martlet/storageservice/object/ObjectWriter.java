@@ -18,6 +18,7 @@ import org.martlet.clusterclient.object.Refusal;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.DeviceCommand.Delete;
@@ -215,11 +216,21 @@ public final class ObjectWriter {
         break;
       } else if (command instanceof Post && write.at().isAfter(found.head().stored())) {
         reader.level(target, Reading.head().withVersion(version), found, timestamps.next());
+      } else if (mayBeOfService(found.head().data(), seen)) {
+        break;
       } else {
         return;
       }
     }
     succeeded(write, answer);
+  }
+
+  /// A service's tombstone never comes after a change, since it was judged without it. It has the
+  /// second of an expiry, a midnight, or the moment after the body.
+  private static boolean mayBeOfService(Timestamp tombstone, ObjectHead seen) {
+    return tombstone.equals(seen.data().nextTick())
+        || tombstone.equals(Days.begin(Days.of(tombstone)))
+        || tombstone.ticks() == seen.deleteAt() * Timestamp.TICKS_PER_SECOND;
   }
 
   /// The head of a version, also of a deleted one.
@@ -286,6 +297,7 @@ public final class ObjectWriter {
     }
     Write write = plain.asOf(clock, target, new MakeCurrent(version), event);
     succeeded(write, write.send(Body::empty));
+    mustHaveStayed(target, version);
   }
 
   /// Removes one version for good.
@@ -307,6 +319,14 @@ public final class ObjectWriter {
       amend(target, stored.withoutHideAt(), Optional.of(version), stored);
     }
     change(target, new MakeCurrent(version), event);
+    mustHaveStayed(target, version);
+  }
+
+  /// Devices take the choice of any version, also of one that a lifecycle rule has just removed.
+  private void mustHaveStayed(ObjectTarget target, VersionId version) throws InterruptedException {
+    if (!read(target, Optional.of(version)).isSuccess()) {
+      throw Failure.unavailable("reading the version that was made current");
+    }
   }
 
   /// Sends a command without a body with a given clock.

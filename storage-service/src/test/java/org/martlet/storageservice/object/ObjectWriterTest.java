@@ -131,6 +131,21 @@ class ObjectWriterTest {
     assertThatNoException().isThrownBy(() -> writer.post(target, BLUE, Optional.of(seen)));
   }
 
+  @Test
+  void aPostThatARuleOvertakesHalfWayFails() throws Exception {
+    List<FakeDevice> primaries = fake.primaries("a", "c", "o");
+    ObjectHead seen = keepFromTheFuture(primaries);
+    String midnight = "86400.00000";
+    Headers deleted =
+        Headers.of(
+            BackendHeaders.DATA_TIMESTAMP, midnight, BackendHeaders.STORED_TIMESTAMP, midnight);
+    primaries.forEach(device -> device.always(new FakeDevice.Trick.Answer(404, deleted)));
+    primaries.getFirst().once(new FakeDevice.Trick.Answer(202, new Headers()));
+
+    assertThatThrownBy(() -> writer.post(target, BLUE, Optional.of(seen)))
+        .isInstanceOf(Failure.class);
+  }
+
   private void put(Objects.NewObject object, Body body) throws InterruptedException {
     try (var content = new Intake(ByteSize.ofMiB(8), Md5Workers.onOwnThreads()).open(body)) {
       new ReplicatedStore(reader, writer, ObjectConfig.defaults(), heap)
