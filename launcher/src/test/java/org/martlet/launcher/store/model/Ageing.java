@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.model;
+package org.martlet.launcher.store.model; import java.util.stream.Stream;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -102,8 +102,9 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
         !version.hasBody()
             || (newer.size() > rule.newer()
                 && newer.stream().filter(Version::hasBody).count() >= rule.newer());
-    return isSurplus
-        && newer.stream()
+    // What has taken its place may have been overwritten since, or removed by the rule.
+Stream<Version> successors = name.versions.stream().filter(other -> other != version && !other.write.isRefused() && other.removals.stream().noneMatch(Attempt::isAcknowledged));
+return isSurplus && !newer.isEmpty() && successors
             .anyMatch(
                 other ->
                     other.ranks().stream()

@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.model;
+package org.martlet.launcher.store.model; import java.util.Set; import java.util.HashSet;
 
 import java.util.List;
 
@@ -7,12 +7,16 @@ import java.util.List;
 ///
 /// @param countsReads whether reads bind, too: "no read goes back in time". They do not bind
 ///     listings: "a write that got 503 can be readable before it is listed"
-record Knowledge(List<Version> versions, boolean countsReads) {
+record Knowledge(List<Version> versions, boolean countsReads, Set<Version> gone) {
+Knowledge(List<Version> versions, boolean countsReads) { this(versions, countsReads, new HashSet<>()); }
+
   boolean hasHappened(Version version) {
     return version.write.isAcknowledged() || (countsReads && version.wasRead);
   }
 
-  boolean mustBeGone(Version version) {
+  boolean mustBeGone(Version version) { return gone.contains(version) || (hasEnded(version) && gone.add(version)); }
+
+private boolean hasEnded(Version version) {
     return version.write.isRefused()
         || (countsReads && version.wasMissed)
         || version.removals.stream().anyMatch(Attempt::isAcknowledged)
@@ -47,7 +51,8 @@ record Knowledge(List<Version> versions, boolean countsReads) {
 
   /// "Swift's `PUT ?version-id=` makes the name forget which version was made current before."
   Attempt certainRank(Version version) {
-    Attempt last = version.ranks().getLast();
+    if (version.promotions.isEmpty()) { return version.write; }
+Attempt last = version.ranks().getLast();
     boolean isLatest =
         versions.stream()
             .filter(other -> other != version)

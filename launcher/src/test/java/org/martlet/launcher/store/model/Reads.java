@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.model;
+package org.martlet.launcher.store.model; import java.util.Optional;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,11 +24,18 @@ public final class Reads {
   public Reads(Name name) {
     this.name = name;
     this.known = name.known;
-    this.acknowledged = new Knowledge(name.versions, false);
+    this.acknowledged = name.acknowledged;
   }
 
   /// A GET of the name has returned a body.
-  public void current(String id, byte[] bytes, Instant asked) {
+  ///
+/// @return the id of its version. The response to a symlink has that of its target
+public String current(String id, byte[] bytes, Instant asked) {
+ Optional<Version> link = name.mayShow().stream().filter(one -> one.content.isLinked() && Arrays.equals(one.content.bytes(), bytes)).findFirst();
+ if (link.isEmpty()) { currentVersion(id, bytes, asked); }
+ return link.map(one -> one.id).orElse(id); }
+
+private void currentVersion(String id, byte[] bytes, Instant asked) {
     List<Version> current = new ArrayList<>(find(id, bytes));
     current.retainAll(known.mayBeCurrent());
     Violation.unless(!current.isEmpty(), "a read shows the newest version", id, bytes.length, name);

@@ -144,8 +144,7 @@ final class Buckets {
     Skipped.unless(stage.other.isPresent() || !(name.equals(OLD) || name.equals(SENT)));
     Bucket bucket = model(name);
     if (doubtful.contains(bucket)) {
-      stage.requests.finishParked();
-      delete(Step.parse("again"), bucket);
+      stage.requests.finishParked(); } if (doubtful.contains(bucket)) { delete(Step.parse("again"), bucket);
       Skipped.unless(!doubtful.contains(bucket));
     }
     if (!ready.contains(bucket)) {

@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.steps;
+package org.martlet.launcher.store.steps; import java.util.Map;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ record Changes(Stage stage) {
     return stage
         .requests
         .of(step, name)
-        .leftOpenBy(404, 405, 409)
+        .leftOpenBy(400, 404, 405, 409)
         .onlyIf(
             name.mayBeAbsent(),
             answer -> answer.status() == 404,
@@ -95,10 +95,10 @@ record Changes(Stage stage) {
         name.mayLackBody(id) || !name.body(id).map(one -> one.isLocked(stage.clocks)).orElse(false),
         Answer::isSuccess,
         "a locked version stays");
-    name.remove(id, change.attempt);
+    name.remove(id, change.attempt); Map<String, String> bypass = name.bucket.name.equals(Buckets.VAULT) && step.flag(Feature.LOCKS, 5, "bypass") ? Map.of("x-amz-bypass-governance-retention", "true") : Map.of();
     change.send(
         step.pick("api", "s3", "swift").equals("s3")
-            ? Call.s3("DELETE", name.path() + "?versionId=" + id)
+            ? Call.s3("DELETE", name.path() + "?versionId=" + id).with(bypass)
             : Call.swift("DELETE", name.path() + "?version-id=" + id));
   }
 

@@ -178,8 +178,7 @@ final class Comparison {
   /// @return the id of the body that it shows
   private Optional<String> current(Site site, Name name, Reads reads) {
     Instant asked = stage.clocks.now();
-    // Swift tells the version of a symlink's target.
-    boolean isS3 = turn % 4 != 0 || name.mayShow().stream().anyMatch(one -> one.content.isLinked());
+    boolean isS3 = turn % 4 != 0;
     Optional<Answer> answer = get(site, Writes.call(isS3, "GET", name.path()));
     if (answer.filter(got -> !got.isSuccess()).isPresent()) {
       reads.absent();
@@ -188,8 +187,7 @@ final class Comparison {
         .filter(Answer::isSuccess)
         .map(
             got -> {
-              String id = got.versionId().orElse(Version.NULL);
-              reads.current(id, got.body(), asked);
+              String id = reads.current(got.versionId().orElse(Version.NULL), got.body(), asked);
               if (isS3) {
                 seen.put(name, new Seen(got.body().length, got.header("etag").orElseThrow()));
               }

@@ -19,7 +19,7 @@ record Ending(Stage stage) {
   /// What a cluster keeps for itself: its layout, users, keys, remotes, and one state for each job.
   private static final Pattern KEPT =
       Pattern.compile(
-          "/\\.(layout|cluster|users|access|encryption|remotes|capacity).*|.* CHOICE .*");
+          "/\\.(layout|cluster|users|access|encryption|remotes|capacity|mirrors/(queues/census|gaps/all)).*|.* CHOICE .*");
 
   /// Heals, lets 40 days pass, and reads everything again.
   void age(Step step) throws IOException {
@@ -27,7 +27,7 @@ record Ending(Stage stage) {
     stage.services.live(Duration.ofDays(40), () -> false);
     stage.jobs.collect();
     stage.mirror.finish();
-    stage.comparison.all(Comparison.Rigour.SETTLED);
+    stage.comparison.all(Comparison.Rigour.SETTLED); stage.uploads.checkNoSpareParts(leftovers());
   }
 
   private void settle(Step step) throws IOException {

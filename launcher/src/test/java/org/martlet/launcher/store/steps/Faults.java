@@ -31,7 +31,7 @@ import org.martlet.launcher.store.world.Machine;
 
 /// Steps that break something, or change the rings.
 final class Faults {
-  /// How far a clock may be from the true time.
+  /// How far a clock may be from the true time; see [KnownFault#WRONG_CLOCK].
   static final Duration SKEW = Duration.ofSeconds(10);
 
   private final Stage stage;

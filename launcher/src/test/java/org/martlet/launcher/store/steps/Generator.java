@@ -41,7 +41,8 @@ final class Generator {
   private Action last;
   private Action rival;
 
-  /// Whether the rival comes between any two requests of the trapped work.
+  /// Whether the rival comes between any two requests of the trapped work. That is worth its
+/// steps for renames, each of which moves what the work looks for.
   private boolean isSteady;
 
   Generator(long seed, int steps) {
@@ -108,11 +109,11 @@ final class Generator {
 
   /// A client mostly keeps doing the same while the trapped work goes on bit by bit.
   private Action besideTrap() {
-    if (rival == null || dice.random().nextInt(isSteady ? 100 : 10) == 0) {
-      isSteady = dice.random().nextInt(3) == 0;
+    if (rival == null || (!isSteady && dice.random().nextInt(6) == 0)) {
+      
       rival = any(urn.stream().filter(action -> action.role == Action.Role.CHANGE).toList());
-      return rival;
-    }
+      isSteady = rival == Action.RENAME && dice.random().nextInt(4) > 0; return rival; }
+isSteady &= dice.random().nextInt(100) > 0;
     if (last != Action.GO_ON && (isSteady || dice.random().nextInt(10) < 7)) {
       return Action.GO_ON;
     }

@@ -17,6 +17,7 @@ import org.martlet.launcher.store.world.World;
 import tools.jackson.databind.JsonNode;
 
 /// The mirror of one bucket to the second site, and its claims "in sync" and "verified".
+/// Versions are compared, but not which is current: see [KnownFault#MIRRORED_CHOICE].
 final class Mirror {
   private static final String BUCKET = "/" + Buckets.SENT;
   private static final String PATH = "/mirrors/AUTH_main" + BUCKET;

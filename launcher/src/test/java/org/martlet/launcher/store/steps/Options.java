@@ -16,7 +16,7 @@ record Options(Map<String, String> headers, Version.Traits traits) {
     if (!expiry.equals(Instant.MAX)) {
       headers.put("X-Delete-At", Long.toString(expiry.getEpochSecond()));
     }
-    boolean isTagged = isS3 && step.flag(Feature.RULES, 5, "tagged");
+    boolean isTagged = isS3 && step.flag(Feature.ALWAYS, step.has(Feature.RULES) ? 5 : 2, "tagged");
     if (isTagged) {
       headers.put("x-amz-tagging", "old=yes");
     }

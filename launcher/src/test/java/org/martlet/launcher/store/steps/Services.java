@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.steps;
+package org.martlet.launcher.store.steps; import com.google.common.collect.Comparators;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +23,7 @@ import picocli.CommandLine;
 
 /// Steps that run background work, whole or up to its nth request, and that let time pass.
 final class Services {
-  /// The longest time without replication, and for which a machine is off or work stands still.
+  /// Replication runs within twice this time. No machine is off for longer, and no work parked.
   private static final Duration STRIDE = Duration.ofDays(3);
 
   private static final Duration GRACE = Duration.ofSeconds(100);
@@ -250,7 +250,7 @@ final class Services {
   void live(Step step) throws IOException {
     release();
     stage.faults.startAll();
-    live(Step.duration(step.pick("for", "9d", "9d", "3d", "30d")), () -> false);
+    live(Step.duration(step.pick("for", "12d", "12d", "12d", "3d", "30d")), () -> false);
     stage.comparison.touchAll();
   }
 
@@ -258,12 +258,7 @@ final class Services {
     round();
     for (Instant end = stage.clocks.now().plus(time);
         stage.clocks.now().isBefore(end) && !isEnough.getAsBoolean(); ) {
-      // The segment remover counts its passes.
-      for (int half = 0; half < 2 * STRIDE.toDays(); half++) {
-        stage.world.leap(Duration.ofHours(12));
-        run(Service.SEGMENT_REMOVER, stage.machines());
-      }
-      round();
+      stage.world.leap(Comparators.min(time, STRIDE.multipliedBy(2))); round();
     }
   }
 

@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.steps;
+package org.martlet.launcher.store.steps; import java.util.List;
 
 import java.time.Instant;
 import java.util.Arrays;
@@ -23,7 +23,10 @@ final class Uploads {
   private final Stage stage;
   private final Map<Name, Upload> open = new HashMap<>();
 
-  Uploads(Stage stage) {
+  /// The number of parts of each upload that its first completion has ended.
+private final Map<String, Integer> completed = new HashMap<>();
+
+Uploads(Stage stage) {
     this.stage = stage;
   }
 
@@ -119,7 +122,8 @@ final class Uploads {
                   "an open upload stays",
                   upload.target,
                   answer);
-              if (!answer.isFailure() && answer.status() != 412) {
+              if (isOpen && answer.isSuccess()) { completed.put(upload.target.split("=")[1], Answer.elements(upload.parts, "Part").size()); }
+if (!answer.isFailure() && answer.status() != 412) {
                 open.remove(name, upload);
               }
             });
@@ -137,4 +141,10 @@ final class Uploads {
     Skipped.unless(upload != null);
     stage.requests.of(step, name).refusedBy(404, 409).send(Call.s3("DELETE", upload.target));
   }
+
+/// @param records of all devices, after quiet weeks
+void checkNoSpareParts(List<String> records) {
+ completed.forEach((id, parts) -> {
+  List<String> left = records.stream().filter(line -> line.contains("/" + id + "/") && line.contains(" OWN live ")).map(line -> line.split(" ")[0]).distinct().toList();
+  Violation.unless(left.size() <= parts, "only the parts that an object uses stay", left); }); }
 }

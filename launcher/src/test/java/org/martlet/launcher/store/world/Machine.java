@@ -131,17 +131,8 @@ public final class Machine {
             toml.set("server", "drain_grace", "0 s")
                 .set("server", "drain", "10 ms")
                 .set("reports", "interval", "100 ms"));
-    for (int i = 0; i < disks.size(); i++) {
-      fill(i, false);
-    }
-  }
-
-  /// Lets a disk seem too full for bodies, or nearly empty.
-  public void fill(int number, boolean isFull) {
-    disk.showSpace(
-        home.devices().resolve("d" + (number + 1)),
-        new DiskSpace(isFull ? DISK_BYTES / 200 : DISK_BYTES, DISK_BYTES));
-  }
+    // However full the host is.
+for (Path directory : disks) { disk.showSpace(home.devices().resolve(directory.getFileName()), new DiskSpace(DISK_BYTES, DISK_BYTES)); } }
 
   public void start() throws IOException {
     if (process == null) {

@@ -1,0 +1,53 @@
+package org.martlet.launcher.store; import java.util.List; import java.nio.file.Path; import java.nio.file.Files; import java.util.concurrent.TimeUnit; import java.util.stream.Stream; import org.junit.jupiter.api.parallel.Isolated; import static org.assertj.core.api.Assertions.assertThat; import org.junit.jupiter.params.ParameterizedTest; import org.martlet.common.runtime.Seeds; import org.junit.jupiter.params.provider.MethodSource; import org.junit.jupiter.api.Test; import java.time.Duration; import java.io.IOException;
+
+import org.martlet.launcher.store.steps.Run;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+
+/// Random steps on real machines, against one model of the manual's promises.
+///
+/// - Source: `docs/internals/durability/whole-store.md`.
+@Tag("store") @Tag("short") @Isolated
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
+class WholeStoreIT {
+  static final int STEPS = Integer.getInteger("store.steps", 200);
+
+  private static final Duration SHRINKING = Duration.ofSeconds(Long.getLong("store.shrink", 120));
+
+  @Test @Timeout(value = 1, unit = TimeUnit.DAYS)
+  void seedsKeepThePromises() {
+    long[] seeds = Seeds.from(1, 6, 60);
+    long acknowledged = 0;
+    int ended = 0;
+    for (long seed : seeds) {
+      Run run = Run.of(seed, STEPS);
+      if (run.broken().isPresent()) { org.junit.jupiter.api.Assertions.fail("-Dsim.seed=" + seed + ": " + Shrinker.shrink(run, SHRINKING).report()); }
+      System.out.printf("seed %d: %d steps, %d of %d changes acknowledged%s%n", seed, run.script.size(), run.acknowledged(), run.changes(), run.hasTimedOut() ? "; " + run.report() : "");
+      acknowledged += run.acknowledged();
+      ended += run.hasTimedOut() ? 0 : 1;
+    }
+    assertThat(acknowledged).as("acknowledged changes").isGreaterThan(seeds.length * (STEPS / 8L));
+    assertThat(ended).as("seeds that have reached their end").isGreaterThan(seeds.length / 2);
+  }
+
+  static List<Path> found() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/resources/store/found"))) { return files.sorted().toList(); }
+  }
+
+  @ParameterizedTest @MethodSource("found")
+  void whatWasFoundStaysMended(Path script) throws IOException {
+    Run run = Run.replay(Files.readAllLines(script));
+
+    assertThat(run.broken()).as(run::report).isEmpty();
+    assertThat(run.script).as(run::report).hasSizeGreaterThan(2);
+  }
+
+  @Test
+  void theModelSharesNoCodeWithTheProduct() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src/test/java/org/martlet/launcher/store/model"))) {
+      assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(Files.readAllLines(file)).filteredOn(line -> line.contains("org.martlet")).hasSize(1));
+    }
+  }
+
+}
