@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.martlet.clusterclient.quorum.Electorate;
-import org.martlet.clusterclient.quorum.WriteRules;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -19,10 +19,22 @@ public final class ClusterListings implements ListingReplicas {
 
   private final StorageCluster cluster;
   private final ListingPages pages;
+  private final Optional<String> transactionId;
 
   public ClusterListings(StorageCluster cluster, ListingPages pages) {
+    this(cluster, pages, Optional.empty());
+  }
+
+  private ClusterListings(
+      StorageCluster cluster, ListingPages pages, Optional<String> transactionId) {
     this.cluster = cluster;
     this.pages = pages;
+    this.transactionId = transactionId;
+  }
+
+  @Override
+  public ListingReplicas within(String id) {
+    return new ClusterListings(cluster, pages, Optional.of(id));
   }
 
   @Override
@@ -37,9 +49,15 @@ public final class ClusterListings implements ListingReplicas {
 
   @Override
   public Changed changeEach(Ask ask) throws InterruptedException {
+    return change(ask.path(), cluster.policy(request(ask)), ask);
+  }
+
+  private Changed change(ObjectPath listing, int policy, Ask ask) throws InterruptedException {
     Map<String, Headers> responses = new HashMap<>();
     BackendAnswer answer =
         cluster.change(
+            cluster.place(listing),
+            policy,
             request(ask),
             heard -> heard.forEach((voter, headers) -> responses.put(voter.device(), headers)));
     answer.body().close();
@@ -47,15 +65,9 @@ public final class ClusterListings implements ListingReplicas {
   }
 
   @Override
-  public Response changeInAccount(Ask row) throws InterruptedException {
-    Placement account = cluster.place(ObjectPath.account(row.path().account()));
-    WriteRules rules =
-        WriteRules.plain(
-            cluster.durability(account),
-            cluster.majority(account, cluster.withoutMajority().defaultPolicy()));
-    BackendAnswer answer = cluster.change(account, request(row), rules, above -> row.headers());
-    answer.discard();
-    return Response.empty(answer.status(), answer.headers());
+  public Changed changeInAccount(Ask row) throws InterruptedException {
+    return change(
+        ObjectPath.account(row.path().account()), cluster.withoutMajority().defaultPolicy(), row);
   }
 
   @Override
@@ -92,8 +104,9 @@ public final class ClusterListings implements ListingReplicas {
     return new Response(answer.status(), answer.headers(), answer.body());
   }
 
-  private static BackendRequest request(Ask ask) {
-    return BackendRequest.of(ask.method(), ask.path(), ask.headers(), ask.transactionId())
+  private BackendRequest request(Ask ask) {
+    return BackendRequest.of(
+            ask.method(), ask.path(), ask.headers(), transactionId.orElse(ask.transactionId()))
         .withQuery(ask.query());
   }
 }

@@ -15,6 +15,11 @@ public interface ListingReplicas extends ListingServers {
   /// Who decides about an account or a container.
   Electorate electorate(ObjectPath path);
 
+  /// The same servers, where all requests have the id of one client's request.
+  default ListingReplicas within(String transactionId) {
+    return this;
+  }
+
   /// Asks the primaries of all rings at once. Devices that fail or stay silent are left out.
   ///
   /// @param enough whether these responses will do, so that the others get only a moment more
@@ -39,7 +44,7 @@ public interface ListingReplicas extends ListingServers {
   Changed changeEach(Ask ask) throws InterruptedException;
 
   /// Sends the PUT of a container's row to the replicas of its account.
-  Response changeInAccount(Ask row) throws InterruptedException;
+  Changed changeInAccount(Ask row) throws InterruptedException;
 
   /// @param result the response on which a quorum agrees
   /// @param responses those that had arrived by then

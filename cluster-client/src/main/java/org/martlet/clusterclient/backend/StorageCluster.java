@@ -214,15 +214,17 @@ public final class StorageCluster {
 
   /// Changes an account or a container (PUT, POST, DELETE) on all its servers.
   public BackendAnswer change(BackendRequest request) throws InterruptedException {
-    return change(request, answers -> {});
+    return change(place(request.path()), policy(request), request, answers -> {});
   }
 
   /// @param heard gets the headers of all answers that had arrived at the decision
-  BackendAnswer change(BackendRequest request, Consumer<Map<Vote.Voter, Headers>> heard)
+  BackendAnswer change(
+      Placement placement,
+      int policy,
+      BackendRequest request,
+      Consumer<Map<Vote.Voter, Headers>> heard)
       throws InterruptedException {
-    Placement placement = place(request.path());
-    WriteRules rules =
-        WriteRules.plain(durability(placement), majority(placement, policy(request)));
+    WriteRules rules = WriteRules.plain(durability(placement), majority(placement, policy));
     Conversation talk = conversation(placement, request, rules, above -> request.headers());
     BackendAnswer answer = new WriteFanout(talk, new WriteDecision(rules)).run();
     heard.accept(talk.decidedBy());

@@ -1,6 +1,8 @@
 package org.martlet.clusterclient.lease;
 
+import java.util.Optional;
 import org.martlet.clusterclient.backend.ListingReplicas;
+import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.clusterclient.backend.ListingServers.Ask;
 import org.martlet.clusterclient.backend.WithoutMajority;
 import org.martlet.common.http.Headers;
@@ -38,7 +40,13 @@ final class AccountRows {
     // Counts of this age replace no others.
     row.set(BackendHeaders.TIMESTAMP, Timestamp.ZERO.internal());
     row.set(BackendHeaders.POLICY_INDEX, policy);
-    int status = replicas.changeInAccount(new Ask("PUT", container, "", row, "-")).status();
+    Ask ask = new Ask("PUT", container, "", row, "-");
+    Changed changed = replicas.changeInAccount(ask);
+    if (new MergedSettings(replicas)
+        .spreads(ObjectPath.account(container.account()), changed, Optional.empty())) {
+      changed = replicas.changeInAccount(ask);
+    }
+    int status = changed.result().status();
     boolean goesOn =
         status >= 500
             && withoutMajority.goesOn(

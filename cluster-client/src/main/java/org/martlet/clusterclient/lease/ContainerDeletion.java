@@ -6,15 +6,18 @@ import com.google.common.primitives.Bytes;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.martlet.clusterclient.backend.ListingReplicas;
 import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.clusterclient.backend.ListingServers.Ask;
 import org.martlet.clusterclient.backend.ListingServers.Deleter;
 import org.martlet.clusterclient.backend.Settings;
+import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -232,17 +235,25 @@ final class ContainerDeletion {
     return statusOfAccount < 500;
   }
 
+  /// A majority on one machine is enough. A mark that has reached it must be able to go again.
   private boolean store(ObjectPath path, ClosingBallot ballot, Headers entry)
       throws InterruptedException {
-    return isOnMajority(path, settings.store(path, entry, ballot.clock()));
+    Ask ask = MergedSettings.storing(path, entry, ballot.clock());
+    Changed changed = settings.change(ask);
+    Electorate electorate = replicas.electorate(path);
+    Predicate<Map<String, Response>> isTaken =
+        some ->
+            electorate.isHeard(
+                Maps.transformValues(
+                    Maps.filterValues(some, Response::isSuccess),
+                    one -> Standing.of(one.headers())));
+    return settings.isHeard(path, changed)
+        && (changed.result().isSuccess() || isTaken.test(replicas.survey(ask, isTaken)));
   }
 
   /// Under `available`, a change also succeeds without a majority. That will not do here.
   private boolean isOnMajority(ObjectPath path, Changed changed) {
-    return changed.result().isSuccess()
-        && replicas
-            .electorate(path)
-            .isHeard(Maps.transformValues(changed.responses(), headers -> Standing.VOTER));
+    return changed.result().isSuccess() && settings.isHeard(path, changed);
   }
 
   private enum Rows {

@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.martlet.clusterclient.backend.ListingReplicas;
 import org.martlet.clusterclient.backend.ListingReplicas.Changed;
 import org.martlet.clusterclient.backend.ListingServers;
@@ -33,7 +34,7 @@ public final class LeasedListings implements ListingServers {
   private final MergedSettings merged;
   private final LeaseWaits leases;
   private final AccountRows account;
-  private final ContainerDeletion deletion;
+  private final Function<ListingReplicas, ContainerDeletion> deletions;
   private final LongAdder unconfirmed = new LongAdder();
 
   /// @param policies the indexes of all storage policies
@@ -50,14 +51,15 @@ public final class LeasedListings implements ListingServers {
     this.leases = new LeaseWaits(replicas, holder, pause);
     this.account = new AccountRows(replicas, withoutMajority);
     AtomicLong ballots = new AtomicLong();
-    this.deletion =
-        new ContainerDeletion(
-            replicas,
-            leases,
-            account,
-            policies,
-            pause,
-            () -> holder + "." + ballots.incrementAndGet());
+    this.deletions =
+        on ->
+            new ContainerDeletion(
+                on,
+                leases,
+                new AccountRows(on, withoutMajority),
+                policies,
+                pause,
+                () -> holder + "." + ballots.incrementAndGet());
   }
 
   /// How often settings were read without a majority.
@@ -126,7 +128,7 @@ public final class LeasedListings implements ListingServers {
   private Settings ofPrimaries(ObjectPath path, boolean lease, OptionalInt policy)
       throws InterruptedException {
     Headers headers = lease ? leases.named(new Headers()) : new Headers();
-    Settings found = deletion.settled(path, merged.read(path, headers));
+    Settings found = deletions.apply(replicas).settled(path, merged.read(path, headers));
     return found.isConfirmed() ? found : withoutMajority(found, policy);
   }
 
@@ -145,6 +147,7 @@ public final class LeasedListings implements ListingServers {
 
   @Override
   public Response delete(Ask ask, Deleter deleter) throws InterruptedException {
+    ContainerDeletion deletion = deletions.apply(replicas.within(ask.transactionId()));
     return Response.empty(deletion.delete(ask.path(), deleter));
   }
 
@@ -167,9 +170,15 @@ public final class LeasedListings implements ListingServers {
   }
 
   private Changed ofAccount(Ask ask) throws InterruptedException {
-    return ask.method().equals("DELETE")
-        ? send(after(ListingHead.of(merged.read(ask.path())).put(), ask))
-        : send(ask);
+    if (!ask.method().equals("DELETE")) {
+      return send(ask);
+    }
+    Settings known = merged.read(ask.path());
+    if (known.isConfirmed() && known.exists()) {
+      // An empty change brings it to a second machine. After the deletion, nothing can.
+      merged.store(ask.path(), new Headers(), clockOf(ask));
+    }
+    return send(after(ListingHead.of(known).put(), ask));
   }
 
   /// Looks first: a replica that has missed the container's deletion would take a POST, and its
@@ -258,7 +267,7 @@ public final class LeasedListings implements ListingServers {
 
   /// If entries come from a proxy whose clock runs ahead, sends again with a later one.
   private Changed send(Ask ask) throws InterruptedException {
-    Changed changed = replicas.changeEach(ask);
+    Changed changed = merged.change(ask);
     for (int round = 1; round < MAX_ROUNDS && changed.result().isSuccess(); round++) {
       Timestamp stored =
           changed.responses().values().stream()

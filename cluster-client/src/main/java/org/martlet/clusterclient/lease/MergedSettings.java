@@ -1,9 +1,11 @@
 package org.martlet.clusterclient.lease;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.martlet.clusterclient.backend.ListingReplicas;
 import org.martlet.clusterclient.backend.ListingReplicas.Changed;
@@ -16,6 +18,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Reserves;
+import org.martlet.common.protocol.Standing;
 
 /// Reads the settings of an account or a container from a majority of its primaries. What only a
 /// minority has is written back, so that the next reader sees it, whichever replicas answer then.
@@ -88,7 +91,7 @@ final class MergedSettings {
             && last.isDecided()
             && last.lastDeletion().equals(first.lastDeletion())
             && (last.isMajority(last.live().keySet()) || create(path, merged))
-            && repair(path, settled);
+            && repair(path, settled, merged);
     // The lease is on what the first replicas have shown, so their word must count.
     boolean isLeased =
         first.isMajority(Sets.intersection(first.live().keySet(), last.live().keySet()));
@@ -115,10 +118,12 @@ final class MergedSettings {
   }
 
   /// A replica that refuses an entry, because it is full or has too many, does not stop the read.
-  private boolean repair(ObjectPath path, Dispute.Settled settled) throws InterruptedException {
+  private boolean repair(ObjectPath path, Dispute.Settled settled, Settings merged)
+      throws InterruptedException {
     for (Map.Entry<Timestamp, Headers> repair :
         Iterables.limit(settled.repairs().entrySet(), MAX_REPAIRS)) {
-      Changed stored = store(path, repair.getValue(), repair.getKey());
+      Changed stored =
+          change(storing(path, repair.getValue(), repair.getKey()), Optional.of(merged));
       if (stored.result().status() == 503 && !lacksSpace(stored)) {
         return false;
       }
@@ -128,8 +133,48 @@ final class MergedSettings {
 
   /// Merges entries into the replicas, and changes nothing else.
   Changed store(ObjectPath path, Headers entries, Timestamp clock) throws InterruptedException {
+    return change(storing(path, entries, clock));
+  }
+
+  static Ask storing(ObjectPath path, Headers entries, Timestamp clock) {
     Headers headers = entries.copy().set(BackendHeaders.TIMESTAMP, clock.internal());
     headers.set(BackendHeaders.NO_TIMESTAMP_UPDATE, "true");
-    return replicas.changeEach(new Ask("POST", path, "", headers, "-"));
+    return new Ask("POST", path, "", headers, "-");
+  }
+
+  /// Sends a change, and repeats a POST if the listing [#spreads].
+  Changed change(Ask ask) throws InterruptedException {
+    return change(ask, Optional.empty());
+  }
+
+  private Changed change(Ask ask, Optional<Settings> known) throws InterruptedException {
+    Changed changed = replicas.changeEach(ask);
+    return ask.method().equals("POST") && spreads(ask.path(), changed, known)
+        ? replicas.changeEach(ask)
+        : changed;
+  }
+
+  /// A change needs two machines, but only devices that have the listing take it. These may share
+  /// one, as when the second has just joined. So after a failure, the others get the listing.
+  ///
+  /// @param known its settings, if they were just read
+  /// @return whether to send the change again
+  boolean spreads(ObjectPath path, Changed changed, Optional<Settings> known)
+      throws InterruptedException {
+    if (changed.result().status() != 503 || !isHeard(path, changed)) {
+      return false;
+    }
+    Optional<Settings> found =
+        known.isPresent()
+            ? known
+            : Optional.of(read(path)).filter(Settings::isConfirmed).filter(Settings::exists);
+    return found.isPresent() && create(path, found.get());
+  }
+
+  /// Whether a majority has responded, with whatever status.
+  boolean isHeard(ObjectPath path, Changed changed) {
+    return replicas
+        .electorate(path)
+        .isHeard(Maps.transformValues(changed.responses(), headers -> Standing.VOTER));
   }
 }

@@ -384,4 +384,21 @@ class LeasedSettingsTest {
       }
     }
   }
+
+  @Test
+  void aChangeBringsTheContainerToTheOnlyOtherMachine() throws Exception {
+    z.wipe();
+    replicas.needed = Set.of("z");
+    assertThat(a.change("POST", 20, ACL, "second")).isEqualTo(204);
+    z.wipe();
+    assertThat(a.delete(30)).isEqualTo(204);
+  }
+
+  @Test
+  void aDeletionThatFindsNoSecondMachineLeavesTheContainerReadable() throws Exception {
+    reach(x, y);
+    replicas.needed = Set.of("z");
+    assertThat(a.delete(30)).isEqualTo(503);
+    assertThat(b.info().readAcl()).isEqualTo("first");
+  }
 }

@@ -2,6 +2,7 @@ package org.martlet.storageservice.container;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Ticker;
+import com.google.common.collect.Maps;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -192,6 +193,9 @@ final class LeasingReplicas implements ListingReplicas {
   /// What a majority of the account's replicas answers to a row.
   int accountStatus = 201;
 
+  /// Replicas that must take each change, because the others share a machine.
+  Set<String> needed = Set.of();
+
   private final Ticker ticker;
   private Timestamp listedPut = Timestamp.ZERO;
   private Timestamp listedDeletion = Timestamp.ZERO;
@@ -207,7 +211,7 @@ final class LeasingReplicas implements ListingReplicas {
   }
 
   @Override
-  public Response changeInAccount(Ask row) {
+  public Changed changeInAccount(Ask row) {
     Timestamp put = Timestamp.parse(row.headers().getOr("X-Put-Timestamp", ""));
     Timestamp deleted = Timestamp.parse(row.headers().getOr("X-Delete-Timestamp", ""));
     meanwhile.run();
@@ -215,7 +219,7 @@ final class LeasingReplicas implements ListingReplicas {
       listedPut = Timestamp.max(listedPut, put);
       listedDeletion = Timestamp.max(listedDeletion, deleted);
     }
-    return Response.empty(accountStatus);
+    return new Changed(Response.empty(accountStatus), Map.of());
   }
 
   boolean isListed() {
@@ -249,7 +253,9 @@ final class LeasingReplicas implements ListingReplicas {
     List<Response> done = responses.values().stream().filter(Response::isSuccess).toList();
     long refused = responses.values().stream().filter(one -> one.status() == 409).count();
     Response failure = Response.empty(refused >= 2 ? 409 : 503);
-    return new Changed(done.size() >= 2 ? done.getLast() : failure, headers);
+    boolean isApart =
+        Maps.filterValues(responses, Response::isSuccess).keySet().containsAll(needed);
+    return new Changed(done.size() >= 2 && isApart ? done.getLast() : failure, headers);
   }
 
   @Override
