@@ -27,6 +27,7 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.RowReport;
 import org.martlet.common.protocol.Standing;
+import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -569,5 +570,41 @@ class VersionsIT {
     Answer answer = ask(to, "POST", "merge?policy=0", frames);
     assertThat(answer.status()).as(answer.text()).isEqualTo(200);
     return MergeResult.decode(answer.body()).stream().map(MergeResult::outcome).toList();
+  }
+
+  @Test
+  void aChoiceEndsWithTheLastTombstoneOfItsName() throws Exception {
+    send("DELETE", 2, VERSION, at(1));
+    put(5, "", "X-Backend-Make-Current", "true", VERSION, at(3));
+    assertThat(purge()).as("the version may still come").containsExactly(Facet.CHOICE);
+    put(3, "three", VERSIONED, "true");
+    put(4, "four", VERSIONED, "true");
+    send("DELETE", 6, VERSION, at(1));
+    purge();
+    assertThat(get().text()).isEqualTo("three");
+
+    send("DELETE", 7, VERSION, at(3));
+    send("DELETE", 8, VERSION, at(4));
+    assertThat(purge()).containsExactly(Facet.CHOICE);
+    assertThat(put(4, "", "X-Backend-Make-Current", "true", VERSION, at(1)).status())
+        .isEqualTo(409);
+    assertThat(purge()).isEmpty();
+  }
+
+  /// Purges all tombstones, and tells what is left.
+  private List<Facet> purge() throws Exception {
+    for (RecordEntry entry : records()) {
+      ask(
+          node,
+          "POST",
+          "forget?policy=0&reason=purged",
+          ForgetItem.encode(List.of(new ForgetItem(entry.name(), entry.sequence()))));
+    }
+    return records().stream().map(entry -> entry.name().facet()).toList();
+  }
+
+  private List<RecordEntry> records() throws Exception {
+    String all = "records?policy=0&from=" + ObjectHash.MIN + "&to=" + ObjectHash.MAX;
+    return RecordList.decode(ask(node, "GET", all, new byte[0]).body());
   }
 }

@@ -6,22 +6,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.ForgetItem.Outcome;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.StoredObject;
 
 /// `POST /<device>/replication/forget`: removes objects that were given away, and tombstones past
 /// their time.
@@ -131,6 +139,16 @@ public final class ForgetHandler {
     if (isToStay) {
       return CompletableFuture.completedFuture(Outcome.CHANGED);
     }
+    Optional<StoredObject> choice =
+        reason == Reason.PURGED ? spentChoice(device, key) : Optional.empty();
+    if (choice.isPresent()) {
+      return end(device, choice.get())
+          .thenCompose(
+              outcome ->
+                  outcome instanceof MutationOutcome.Stored
+                      ? device.lane().callAsync(() -> forget(device, policy, reason, item, orphans))
+                      : CompletableFuture.completedFuture(Outcome.TRY_LATER));
+    }
     Mutation.Forget.Reason logged =
         reason == Reason.PURGED ? Mutation.Forget.Reason.PURGED : Mutation.Forget.Reason.DROPPED;
     return device
@@ -144,6 +162,48 @@ public final class ForgetHandler {
               }
               return outcome(device, key, item, outcome);
             });
+  }
+
+  /// The choice of a name that has nothing left, if a tombstone proves that no version is still on
+  /// its way: it is not older than the choice, or has replaced the chosen version.
+  private Optional<StoredObject> spentChoice(Device device, ObjectKey tombstone) throws StoreFault {
+    DeviceStore store = device.store();
+    ObjectKey own = tombstone.own();
+    Optional<StoredObject> choice =
+        store
+            .read(own.with(Facet.CHOICE, Timestamp.ZERO))
+            .filter(found -> found.record().state().isLive());
+    if (choice.isEmpty()
+        || tombstone.facet() == Facet.CLAIM
+        || store.hasVersions(own)
+        || isToStay(device, own)
+        || !primaries.isPrimary(own.policy(), own.hash(), device)) {
+      return Optional.empty();
+    }
+    DataVersion made = choice.get().record().state().data();
+    Timestamp moment = tombstone.moment();
+    boolean wasChosen =
+        !tombstone.isOwn() && made.etag().equals(new Etag(moment.ticks(), moment.offset()));
+    return store
+        .lookup(tombstone)
+        .filter(ended -> wasChosen || !made.timestamp().isAfter(ended.clocks().data()))
+        .flatMap(ended -> choice);
+  }
+
+  /// A tombstone with the choice's own clock outranks just what the choice did. It reaches the
+  /// replicas that would bring a forgotten choice back, and then lapses like any other.
+  private static CompletableFuture<MutationOutcome> end(Device device, StoredObject choice) {
+    ObjectRecord record = choice.record();
+    return device
+        .store()
+        .submit(
+            Mutation.Delete.of(
+                record.key(),
+                record.path(),
+                record.state().data().timestamp(),
+                Precondition.NONE,
+                DueTargets.NONE),
+            SpaceUse.CLEANUP);
   }
 
   /// A peer has found a tombstone on all primaries. That counts here if it is the same tombstone,

@@ -119,9 +119,11 @@ public final class RecordMerger {
       return new Decided(new MergeResult(Outcome.NOT_PRIMARY, null));
     }
     ObjectClocks clocks = decoded.record().state().clocks();
-    // A claim is stored as a tombstone: its row would hide the object.
+    // A claim is stored as a tombstone: its row would hide the object. That of an ended choice
+    // would choose the version null.
     boolean tell =
         head.name().facet() != Facet.CLAIM
+            && (head.name().facet() != Facet.CHOICE || clocks.isLive())
             && !LedgerMark.isLedger(decoded.record().path())
             && (head.listingDue() || clocks.deleted() || isYoung(clocks));
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
