@@ -219,8 +219,8 @@ class PartRemovalSimTest {
 
     private void begin(LedgerMark mark) {
       Key record = PartsWorld.recordOf(mark);
-      world.create(mark, record.name());
       world.send(record, new State(world.timestamps.next(), true, mark, null));
+      world.create(mark, record.name());
       for (String part : List.of("bytes/1/0", "bytes/2/0", "bytes/2/1", "part/1", "part/2")) {
         String name = mark.upload() + "/" + part;
         world.parts.put(name, new PartStore.Part(name, 1, world.timestamps.next()));

@@ -220,6 +220,11 @@ final class PartsWorld implements Ledgers, PartStore {
   }
 
   @Override
+  public boolean isAvailable(LedgerMark mark) {
+    return true;
+  }
+
+  @Override
   public boolean create(LedgerMark mark, Name upload) {
     step();
     ledgers.put(mark.upload(), Ledger.of(upload));

@@ -74,11 +74,17 @@ public final class ClusterLedgers implements Ledgers {
   }
 
   @Override
-  public boolean create(LedgerMark mark, Ledger.Name upload) throws InterruptedException {
-    LedgerObject ledger = object(mark.upload(), mark.policy());
-    if (!isPossible(ledger)) {
+  public boolean isAvailable(LedgerMark mark) throws InterruptedException {
+    try {
+      return isPossible(object(mark.upload(), mark.policy())) && look(mark) != Ledger.Final.CLOSED;
+    } catch (Refusal unavailable) {
       return false;
     }
+  }
+
+  @Override
+  public boolean create(LedgerMark mark, Ledger.Name upload) throws InterruptedException {
+    LedgerObject ledger = object(mark.upload(), mark.policy());
     try {
       UnaryOperator<Ledger> creation = old -> old == Ledger.Final.UNKNOWN ? Ledger.of(upload) : old;
       return change(ledger, creation, ATTEMPTS_TO_CREATE) instanceof Ledger.Open;

@@ -9,9 +9,12 @@ import org.martlet.common.protocol.LedgerMark;
 /// - Errors: a [Refusal] if no majority agrees. The change may still take effect.
 /// - Threads: any; blocks.
 public interface Ledgers {
-  /// Creates the ledger of an upload that begins.
+  /// Whether an upload that begins can have a ledger. It writes nothing.
+  boolean isAvailable(LedgerMark mark) throws InterruptedException;
+
+  /// Creates the ledger of an upload whose record is stored. Only the end of that leads to it.
   ///
-  /// @return false if the upload must do without one
+  /// @return false if it may be missing. The first manifest then leaves the parts to the scan
   boolean create(LedgerMark mark, Ledger.Name upload) throws InterruptedException;
 
   /// What a majority shows. A change that is under way may yet replace it, even if it is closed.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.clusterclient.object.Backoff;
@@ -24,8 +25,10 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -99,6 +102,22 @@ class ManifestClocksIT extends LayersCase {
     write(object(Attributes.UPLOAD_ID, id), Body.of(content(10)));
 
     assertThat(ledgers.look(mark)).isEqualTo(after);
+  }
+
+  @Test
+  void anUploadHasALedgerOnlyOnceItsRecordIsStored() throws Exception {
+    String id = "1".repeat(32);
+    LedgerMark mark = new LedgerMark(id, 0, ObjectPath.container(".uploads_a", "c~parts-0"));
+    path = ObjectPath.object(".uploads_a", "c~uploads", "o" + UploadNames.END_OF_KEY + id);
+    NewObject record = object(Attributes.DLO_MANIFEST, "c~parts-0/" + id + "/");
+
+    devices.refuses = request -> request.startsWith("PUT") && request.contains(".uploads_a");
+    fails(Failure.Kind.UNAVAILABLE, () -> write(record, Body.empty()));
+    assertThat(ledgers().look(mark)).isEqualTo(Ledger.Final.UNKNOWN);
+
+    devices.reset();
+    write(record, Body.empty());
+    assertThat(ledgers().look(mark)).isInstanceOf(Ledger.Open.class);
   }
 
   private Ledgers ledgers() {

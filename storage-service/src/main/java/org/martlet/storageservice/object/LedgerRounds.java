@@ -52,9 +52,14 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
     String upload = put.attributes().get(Attributes.UPLOAD_ID);
     if (upload == null) {
       Optional<LedgerMark> mark = newMark(target, put.attributes());
-      boolean hasLedger = mark.isPresent() && ledgers.create(mark.get(), name(target));
-      Put sent = hasLedger ? marked(put, mark.get(), target) : put;
-      return below.run(target, sent, condition, delivery);
+      if (mark.isEmpty() || !ledgers.isAvailable(mark.get())) {
+        return below.run(target, put, condition, delivery);
+      }
+      Timestamp at = below.run(target, marked(put, mark.get(), target), condition, delivery);
+      if (!ledgers.create(mark.get(), name(target))) {
+        warnOfScan(target);
+      }
+      return at;
     }
     try (PartHolds.Hold hold = holds.hold(upload)) {
       Optional<LedgerMark> mark = LedgerMark.in(put.attributes());
@@ -151,8 +156,12 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
 
   private static void end(ManifestWrite write, ObjectTarget target) throws InterruptedException {
     if (!write.end()) {
-      LOG.warn("the ledger of {} does not answer: its parts may wait for a scan", target.path());
+      warnOfScan(target);
     }
+  }
+
+  private static void warnOfScan(ObjectTarget target) {
+    LOG.warn("the ledger of {} does not answer: its parts may wait for a scan", target.path());
   }
 
   private static Ledger.Name name(ObjectTarget target) {
