@@ -9,10 +9,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.MissedCopies;
+import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.parts.ClusterLedgers;
@@ -33,9 +37,9 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.common.runtime.Timing;
@@ -135,12 +139,12 @@ public final class Backends {
   }
 
   DeviceChange queued(Place object, DeviceChange change) {
-    return change.withMirrors(mirrors.apply(object.path()));
+    boolean isPart = UploadNames.containerOfParts(object.path()).isPresent();
+    return change.withMirrors(isPart ? List.of() : mirrors.apply(object.path()));
   }
 
-  /// The queues in which a change of an object must leave entries.
-  public List<QueueId> mirrorsOf(ObjectPath object) {
-    return mirrors.apply(object);
+  boolean sendsBatches() {
+    return batches.isPresent();
   }
 
   /// Workers for so many objects at once, or for fewer while a server takes no batches.
@@ -223,7 +227,7 @@ public final class Backends {
   /// @throws ReplicaFault also if the device is unavailable, or refuses the request
   public Reply ask(RingDevice device, Place place, String method, String query, Headers headers)
       throws ReplicaFault {
-    return whole(device, open(device, place, method, query, headers, Body.empty()));
+    return whole(device, open(device, place, method, query, headers));
   }
 
   /// The head of an object on a device, also if it has expired.
@@ -238,11 +242,6 @@ public final class Backends {
     return reply.head();
   }
 
-  /// The same with the body, which the caller reads or closes. That of a coded record is empty.
-  public Response get(RingDevice device, Place object) throws ReplicaFault {
-    return open(device, object, "GET", "", selection(object), Body.empty());
-  }
-
   private static Headers selection(Place object) {
     Headers headers =
         ofPolicy(object.policy())
@@ -255,22 +254,27 @@ public final class Backends {
     return headers;
   }
 
-  /// Changes an object on a device. The command names the version.
+  /// Asks one member of a placement, where a single replica is reason enough to keep something.
   ///
-  /// @throws ReplicaFault also if the device is unavailable, or refuses the request
-  public Reply change(RingDevice device, Place object, DeviceChange change) throws ReplicaFault {
-    return change(device, object, change, Body.empty());
-  }
-
-  /// The same with a body.
-  public Reply change(RingDevice device, Place object, DeviceChange change, Body body)
+  /// @return a success or 404, whose body the caller reads or discards
+  public BackendAnswer ask(Placement placement, BackendNode node, BackendRequest request)
       throws ReplicaFault {
-    Headers headers =
-        CommandCodec.encode(queued(object, change))
-            .set(BackendHeaders.POLICY_INDEX, object.policy());
-    CommandCodec.hideFormat3(headers);
-    return whole(
-        device, open(device, object, CommandCodec.method(change.command()), "", headers, body));
+    Headers headers = request.headers().copy().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
+    String subject = name(node.device()) + ": " + request.path();
+    BackendAnswer answer;
+    try {
+      answer =
+          BlockingHandlers.await(
+              paid(1).members(placement).send(node, request.withHeaders(headers)));
+    } catch (HttpFault e) {
+      throw new ReplicaFault(ReplicaFault.Kind.STOPPED, subject + ": interrupted", e);
+    }
+    if (answer.isSuccess() || answer.status() == 404) {
+      return answer;
+    }
+    answer.discard();
+    throw new ReplicaFault(
+        ReplicaFault.Kind.UNAVAILABLE, subject + ": the response is " + answer.status());
   }
 
   /// Asks a device what only other servers ask.
@@ -291,7 +295,7 @@ public final class Backends {
 
   /// An answer with any status below 500. The caller reads its body.
   private Response open(
-      RingDevice device, Place place, String method, String query, Headers headers, Body body)
+      RingDevice device, Place place, String method, String query, Headers headers)
       throws ReplicaFault {
     String path =
         "/"
@@ -304,7 +308,7 @@ public final class Backends {
     if (place.path().object() == null) {
       all.set(BackendHeaders.KNOWS_COPIES, "true");
     }
-    return usable(device, transport.send(device, new Request(method, target, all, body)));
+    return usable(device, transport.send(device, new Request(method, target, all, Body.empty())));
   }
 
   private static Response usable(RingDevice device, Response response) throws ReplicaFault {

@@ -1,6 +1,7 @@
 package org.martlet.background.backend;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,8 +22,9 @@ import org.martlet.clusterclient.lease.SettingsLease;
 import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.JudgedRemovals;
+import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.object.Target;
-import org.martlet.common.http.BlockingHandlers;
+import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
@@ -39,6 +41,7 @@ import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.UpdateBatch;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import tools.jackson.core.JacksonException;
 
@@ -48,7 +51,10 @@ import tools.jackson.core.JacksonException;
 /// - Errors: a [ReplicaFault] without a majority, whatever the policy's consistency.
 /// - Threads: any; blocks.
 public final class Majorities {
-  private static final int MAX_PAGE_BYTES = 8 << 20;
+  /// What the budget is charged for a request to a majority whose place is not at hand.
+  public static final int REQUESTS = 3;
+
+  private static final int MAX_PAGE_BYTES = 32 << 20;
 
   /// The intent or the claim, the decision, and the tombstone.
   private static final int ROUNDS_OF_REMOVAL = 3;
@@ -77,17 +83,30 @@ public final class Majorities {
             UUID.randomUUID().toString(),
             backends.timing());
     // Requests wait for their batch and their disk. That makes no device a slow one.
-    this.hedging = new Hedging(cluster.config().patience(), cluster.config().patience());
+    this.hedging =
+        backends.sendsBatches()
+            ? new Hedging(cluster.config().patience(), cluster.config().patience())
+            : new Hedging(Duration.ofMillis(50), Duration.ofSeconds(1));
   }
 
-  private interface Step<T> {
-    T run() throws InterruptedException;
+  /// A step of the protocols that services share with proxies.
+  public interface Step<T> {
+    T run() throws InterruptedException, Refusal;
   }
 
   private <T> T paid(Place place, int rounds, Step<T> step) throws ReplicaFault {
     backends.paid(rounds * place.primaries().size());
+    return about(place.path(), step);
+  }
+
+  /// Runs a step that is paid for, with the faults of a service.
+  @CanIgnoreReturnValue
+  public static <T> T about(ObjectPath subject, Step<T> step) throws ReplicaFault {
     try {
       return step.run();
+    } catch (Refusal refusal) {
+      throw new ReplicaFault(
+          ReplicaFault.Kind.UNAVAILABLE, subject + ": too few of its replicas agree", refusal);
     } catch (InterruptedException e) {
       throw ReplicaFault.stopped(e);
     }
@@ -105,6 +124,16 @@ public final class Majorities {
 
   /// @param versioning `NEVER` spares devices the search for other versions
   public Optional<ObjectHead> head(Place object, Versioning versioning) throws ReplicaFault {
+    return agreed(object, versioning).map(BackendAnswer::head);
+  }
+
+  /// The same with a device that has this state, and with a fault if there is none.
+  public BackendAnswer agreed(Ledger.Name name, VersionId version) throws ReplicaFault {
+    return agreed(backends.place(name.path(), name.policy()).of(version), Versioning.ON)
+        .orElseThrow(() -> unavailable(name.path(), "too few of its replicas agree"));
+  }
+
+  private Optional<BackendAnswer> agreed(Place object, Versioning versioning) throws ReplicaFault {
     Headers selection =
         Selection.ALL
             .withVersion(object.version())
@@ -121,9 +150,7 @@ public final class Majorities {
                     .agreedReads()
                     .settled(new ObjectQuery(placement(object), object.policy(), head, hedging)));
     agreed.ifPresent(BackendAnswer::discard);
-    return agreed
-        .filter(answer -> answer.isSuccess() || answer.status() == 404)
-        .map(BackendAnswer::head);
+    return agreed.filter(answer -> answer.isSuccess() || answer.status() == 404);
   }
 
   /// By the rings of this moment: a service may have stalled since it has made the place.
@@ -214,11 +241,17 @@ public final class Majorities {
 
   /// A page of a container; empty if there is no such container.
   public List<ListedRow> page(ObjectPath container, String query) throws ReplicaFault {
+    return page(container, query, new Headers());
+  }
+
+  /// @param fields such as [Backends#ofPolicy]
+  public List<ListedRow> page(ObjectPath container, String query, Headers fields)
+      throws ReplicaFault {
     BackendRequest get =
         BackendRequest.of(
                 "GET",
                 container,
-                Headers.of(BackendHeaders.ALLOW_RESERVED_NAMES, "true"),
+                fields.copy().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true"),
                 ids.next())
             .withQuery(query);
     return rows(container, paid(backends.place(container), 1, () -> pages.read(get, false)));
@@ -227,25 +260,15 @@ public final class Majorities {
   /// A page of one replica, which may have rows that the others lack. It proves nothing.
   public List<ListedRow> page(BackendNode replica, ObjectPath listing, String query, Headers fields)
       throws ReplicaFault {
-    BackendRequest get =
-        BackendRequest.of(
-                "GET",
-                listing,
-                fields.copy().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true"),
-                ids.next())
-            .withQuery(query);
-    try {
-      return rows(
-          listing, BlockingHandlers.await(backends.paid(1).members(listing).send(replica, get)));
-    } catch (HttpFault e) {
-      throw new ReplicaFault(ReplicaFault.Kind.STOPPED, listing + ": interrupted", e);
-    }
+    BackendRequest get = BackendRequest.of("GET", listing, fields, ids.next()).withQuery(query);
+    return rows(listing, backends.ask(cluster.place(listing), replica, get));
   }
 
-  private static List<ListedRow> rows(ObjectPath listing, BackendAnswer page) throws ReplicaFault {
-    if (!page.isSuccess()) {
+  /// The rows of a page; none if there is no such listing.
+  public static List<ListedRow> rows(ObjectPath listing, BackendAnswer page) throws ReplicaFault {
+    if (page.status() != 200) {
       page.discard();
-      if (page.status() == 404) {
+      if (page.isSuccess() || page.status() == 404) {
         return List.of();
       }
       throw unavailable(listing, "its listing was answered with " + page.status());

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Workers;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
@@ -65,7 +66,7 @@ final class AccountReferences {
 
   /// @param containers of one account, at least one
   AccountReferences(
-      Backends backends, PaidCluster cluster, List<SegmentContainer> containers, Workers workers) {
+      Backends backends, Majorities cluster, List<SegmentContainer> containers, Workers workers) {
     this.backends = backends;
     this.workers = workers;
     this.reader = new ReferenceReader(backends, cluster);

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Workers;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListedRow;
@@ -31,7 +33,7 @@ final class ClusterParts implements PartStore {
   private static final int PAGE = 1000;
 
   private final Backends backends;
-  private final PaidCluster cluster;
+  private final Majorities cluster;
   private final ReferenceReader reader;
 
   private final PartHolds holds;
@@ -46,7 +48,7 @@ final class ClusterParts implements PartStore {
   /// @param workers remove the parts of one upload
   ClusterParts(Backends backends, PartHolds holds, TimestampSource timestamps, Workers workers) {
     this.backends = backends;
-    this.cluster = new PaidCluster(backends, timestamps);
+    this.cluster = new Majorities(backends);
     this.reader = new ReferenceReader(backends, cluster);
 
     this.holds = holds;
@@ -56,7 +58,7 @@ final class ClusterParts implements PartStore {
 
   @Override
   public Shown show(Ledger.Name name, VersionId version) throws ReplicaFault {
-    ObjectHead head = cluster.head(name, version).head();
+    ObjectHead head = cluster.agreed(name, version).head();
     Optional<String> upload = Optional.ofNullable(head.attributes().get(Attributes.UPLOAD_ID));
     return new Shown(head.data(), head.isLive(), upload);
   }
@@ -85,7 +87,7 @@ final class ClusterParts implements PartStore {
     ObjectPath bucket =
         ObjectPath.container(name.path().account(), String.valueOf(name.path().container()));
     return cluster.page(
-        bucket, name.policy(), part.query() + ListingPager.versionsAfter(id), row -> row);
+        bucket, part.query() + ListingPager.versionsAfter(id), Backends.ofPolicy(name.policy()));
   }
 
   private boolean isManifestOf(String upload, Ledger.Name name, ListedRow row) throws ReplicaFault {
@@ -104,7 +106,20 @@ final class ClusterParts implements PartStore {
 
   @Override
   public List<Part> list(LedgerMark mark, String after) throws ReplicaFault {
-    return cluster.parts(mark, after);
+    return list(cluster, mark, after);
+  }
+
+  static List<Part> list(Majorities cluster, LedgerMark mark, String after) throws ReplicaFault {
+    String prefix = mark.upload() + "/";
+    String query = ListingPart.first(PAGE).withPrefix(prefix).after(after).query();
+    try {
+      return cluster.page(mark.parts(), query, Backends.ofPolicy(mark.partsPolicy())).stream()
+          .filter(row -> row.name().startsWith(prefix))
+          .map(row -> new Part(row.name(), row.size(), row.modified()))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, mark.parts() + ": a row is malformed", e);
+    }
   }
 
   @Override
@@ -118,7 +133,7 @@ final class ClusterParts implements PartStore {
 
   @Override
   public PartHolds.State holds(String upload) throws ReplicaFault {
-    backends.paid(PaidCluster.REQUESTS);
+    backends.paid(Majorities.REQUESTS);
     return holds.state(upload);
   }
 
@@ -130,9 +145,11 @@ final class ClusterParts implements PartStore {
   private void remove(LedgerMark mark, Part part) throws ReplicaFault {
     ObjectPath in = mark.parts();
     ObjectPath path = ObjectPath.object(in.account(), String.valueOf(in.container()), part.name());
-    cluster.delete(
-        new Ledger.Name(path, mark.partsPolicy()),
-        new DeviceCommand.Delete(Versioning.NEVER),
-        timestamps.nextAfter(part.written().nextTick()));
+    DeviceChange deletion =
+        new DeviceCommand.Delete(Versioning.NEVER)
+            .at(timestamps.nextAfter(part.written().nextTick()));
+    if (!cluster.tell(backends.place(path, mark.partsPolicy()), deletion)) {
+      throw Majorities.unavailable(path, "too few of its replicas take the deletion");
+    }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -170,10 +171,10 @@ final class JoinedListing<R> {
     private List<ListedRow> read(String marker, String version) throws ReplicaFault {
       String more = rows.hasVersions ? ListingPager.versionsAfter(version) : "";
       BackendRequest request =
-          BackendRequest.of("GET", path, headers, PaidCluster.TRANSACTION)
+          BackendRequest.of("GET", path, headers, SegmentScan.TRANSACTION)
               .withQuery(ListingPart.first(PAGE).after(marker).query() + more);
-      BackendAnswer reply = PaidCluster.ask(backends, placement, node, request);
-      List<ListedRow> page = PaidCluster.rows(path, reply, listed -> listed);
+      BackendAnswer reply = backends.ask(placement, node, request);
+      List<ListedRow> page = Majorities.rows(path, reply);
       if (isKnown && !reply.isSuccess()) {
         throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, path + " goes while it is read");
       }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.segments.PartStore.Part;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledger.Holder;
@@ -86,12 +87,11 @@ final class PartRelease {
   }
 
   private Ledger look(LedgerMark mark) throws ReplicaFault {
-    return PaidCluster.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
+    return Majorities.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.look(mark));
   }
 
   private Ledger fix(LedgerMark mark, UnaryOperator<Ledger> change) throws ReplicaFault {
-    return PaidCluster.about(
-        LedgerMark.ledgerOf(mark.upload()), () -> ledgers.change(mark, change));
+    return Majorities.about(LedgerMark.ledgerOf(mark.upload()), () -> ledgers.change(mark, change));
   }
 
   private Verdict verdict(LedgerMark mark, Ledger fixed, List<Holder> arrived) throws ReplicaFault {

@@ -3,6 +3,7 @@ package org.martlet.background.segments;
 import java.time.InstantSource;
 import java.util.List;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
@@ -40,12 +41,12 @@ public interface PartScans {
           return true;
         }
         LedgerMark mark = new LedgerMark(upload, policy, parts);
-        return PaidCluster.about(parts, () -> ledgers.look(mark)) == Ledger.Final.UNKNOWN;
+        return Majorities.about(parts, () -> ledgers.look(mark)) == Ledger.Final.UNKNOWN;
       }
 
       @Override
       public boolean isHeld(String upload) throws ReplicaFault {
-        backends.paid(PaidCluster.REQUESTS);
+        backends.paid(Majorities.REQUESTS);
         return holds.state(upload) == PartHolds.State.HELD;
       }
     };

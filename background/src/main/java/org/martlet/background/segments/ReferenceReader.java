@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -36,9 +37,9 @@ import org.martlet.common.protocol.Selection;
 final class ReferenceReader {
 
   private final Backends backends;
-  private final PaidCluster cluster;
+  private final Majorities cluster;
 
-  ReferenceReader(Backends backends, PaidCluster cluster) {
+  ReferenceReader(Backends backends, Majorities cluster) {
     this.cluster = cluster;
     this.backends = backends;
   }
@@ -56,7 +57,7 @@ final class ReferenceReader {
   void read(ObjectPath path, int policy, ListedObject listed, Consumer<Reference> to)
       throws ReplicaFault {
     var name = new Ledger.Name(path, policy);
-    BackendAnswer agreed = cluster.head(name, listed.version());
+    BackendAnswer agreed = cluster.agreed(name, listed.version());
     Source source = new Source(name, listed, backends.cluster().place(path, policy));
     if (agreed.head().isLive()) {
       tell(source, new Copy(agreed.node().orElseThrow(), agreed.head()), to);
@@ -106,8 +107,8 @@ final class ReferenceReader {
     last.ifPresent(bytes -> selection.set(RangeRequest.HEADER, "bytes=-" + bytes));
     BackendRequest request =
         BackendRequest.read(
-            withBody, selection, source.path(), source.name.policy(), PaidCluster.TRANSACTION);
-    return PaidCluster.ask(backends, source.placement, node, request);
+            withBody, selection, source.path(), source.name.policy(), SegmentScan.TRANSACTION);
+    return backends.ask(source.placement, node, request);
   }
 
   private void tell(Source source, Copy copy, Consumer<Reference> to) throws ReplicaFault {

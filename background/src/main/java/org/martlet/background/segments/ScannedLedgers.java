@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.model.ObjectPath;
@@ -23,10 +24,10 @@ import org.martlet.common.protocol.VersionId;
 /// - Threads: any; blocks.
 final class ScannedLedgers {
   private final Backends backends;
-  private final PaidCluster cluster;
+  private final Majorities cluster;
   private final Ledgers ledgers;
 
-  ScannedLedgers(Backends backends, PaidCluster cluster, InstantSource clock) {
+  ScannedLedgers(Backends backends, Majorities cluster, InstantSource clock) {
     this.backends = backends;
     this.cluster = cluster;
     this.ledgers = backends.ledgers(clock);
@@ -67,9 +68,9 @@ final class ScannedLedgers {
     if (isInUse(seen) || hasPart(seen.mark, isReferenced)) {
       return seen.ledger == Ledger.Final.ABANDONED;
     }
-    backends.paid(2 * PaidCluster.REQUESTS);
+    backends.paid(2 * Majorities.REQUESTS);
     UnaryOperator<Ledger> close = now -> now.equals(seen.ledger) ? Ledger.Final.CLOSED : now;
-    return PaidCluster.about(upload.parts, () -> ledgers.change(seen.mark, close))
+    return Majorities.about(upload.parts, () -> ledgers.change(seen.mark, close))
         == Ledger.Final.CLOSED;
   }
 
@@ -77,8 +78,8 @@ final class ScannedLedgers {
   private Optional<Seen> look(Upload upload) throws ReplicaFault {
     for (int policy : backends.policies()) {
       LedgerMark mark = new LedgerMark(upload.id, policy, upload.parts);
-      backends.paid(PaidCluster.REQUESTS);
-      Ledger ledger = PaidCluster.about(upload.parts, () -> ledgers.look(mark));
+      backends.paid(Majorities.REQUESTS);
+      Ledger ledger = Majorities.about(upload.parts, () -> ledgers.look(mark));
       if (ledger != Ledger.Final.UNKNOWN) {
         return Optional.of(new Seen(mark, ledger));
       }
@@ -92,12 +93,12 @@ final class ScannedLedgers {
       return false;
     }
     if (open.upload().isPresent()
-        && cluster.head(open.upload().get(), VersionId.NULL).head().isLive()
+        && cluster.agreed(open.upload().get(), VersionId.NULL).head().isLive()
         && SegmentContainer.of(backends, UploadNames.bucketOf(seen.mark.parts())).isPresent()) {
       return true;
     }
     for (Ledger.Holder holder : open.holders()) {
-      ObjectHead head = cluster.head(holder.name(), holder.written().version()).head();
+      ObjectHead head = cluster.agreed(holder.name(), holder.written().version()).head();
       if (head.isLive() && seen.mark.upload().equals(head.attributes().get(Attributes.UPLOAD_ID))) {
         return true;
       }
@@ -106,9 +107,9 @@ final class ScannedLedgers {
   }
 
   private boolean hasPart(LedgerMark mark, Predicate<String> wanted) throws ReplicaFault {
-    for (List<PartStore.Part> page = cluster.parts(mark, "");
+    for (List<PartStore.Part> page = ClusterParts.list(cluster, mark, "");
         !page.isEmpty();
-        page = cluster.parts(mark, page.getLast().name())) {
+        page = ClusterParts.list(cluster, mark, page.getLast().name())) {
       if (page.stream().map(PartStore.Part::name).anyMatch(wanted)) {
         return true;
       }

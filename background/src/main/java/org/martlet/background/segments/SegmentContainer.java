@@ -31,7 +31,7 @@ record SegmentContainer(
   /// @throws ReplicaFault if one does not answer, or if they do not agree on the policy
   static Optional<SegmentContainer> of(Backends backends, ObjectPath path) throws ReplicaFault {
     var placement = backends.cluster().place(path);
-    BackendRequest head = BackendRequest.of("HEAD", path, new Headers(), PaidCluster.TRANSACTION);
+    BackendRequest head = BackendRequest.of("HEAD", path, new Headers(), SegmentScan.TRANSACTION);
     Set<String> policies = new HashSet<>();
     long objects = 0;
     boolean isCleared = true;
@@ -41,7 +41,7 @@ record SegmentContainer(
             : ListingAttributes.REMOVE_SEGMENTS;
     boolean keepsVersions = false;
     for (BackendNode node : placement.members()) {
-      BackendAnswer reply = PaidCluster.ask(backends, placement, node, head);
+      BackendAnswer reply = backends.ask(placement, node, head);
       reply.discard();
       if (reply.status() == 404) {
         continue;

@@ -12,13 +12,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.martlet.background.backend.Backends;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Workers;
 import org.martlet.background.segments.ScannedLedgers.Upload;
+import org.martlet.clusterclient.object.JudgedRemovals;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
+import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
@@ -38,7 +43,7 @@ import org.martlet.common.runtime.TimestampSource;
 ///   knowledge, nothing is removed.
 /// - Renames: a reading counts only if no manifest or link was copied during it.
 /// - Races: before it removes each [#BATCH], it reads the manifests that were written since the
-///   scan began. A segment that was written again stays. One gap remains: a manifest that begins to
+///   scan began. A segment that was changed since stays. One gap remains: a manifest that begins to
 ///   use an old segment in the seconds between that reading and the removal.
 /// - Cost: it reads the account once for all containers, and its new objects once for each batch.
 ///   Clients can only copy references to parts, so one further reading serves all their batches.
@@ -47,6 +52,8 @@ import org.martlet.common.runtime.TimestampSource;
 ///   referenced; the next scan misses others.
 /// - Threads: one; blocks.
 public final class SegmentScan {
+  static final String TRANSACTION = "txsegments";
+
   /// How many segments to remove before it reads new manifests again.
   private static final int BATCH = 5_000;
 
@@ -59,7 +66,7 @@ public final class SegmentScan {
   private final Backends backends;
   private final List<SegmentContainer> containers;
   private final AccountReferences references;
-  private final PaidCluster cluster;
+  private final Majorities cluster;
   private final ScannedLedgers ledgers;
   private final Workers workers;
   private final InstantSource clock;
@@ -74,7 +81,7 @@ public final class SegmentScan {
     this.backends = backends;
     this.containers = List.copyOf(containers);
     this.workers = new Workers(concurrency);
-    this.cluster = new PaidCluster(backends, new TimestampSource(clock));
+    this.cluster = new Majorities(backends);
     this.ledgers = new ScannedLedgers(backends, cluster, clock);
     this.references = new AccountReferences(backends, cluster, containers, workers);
     this.clock = clock;
@@ -157,19 +164,24 @@ public final class SegmentScan {
   private boolean undisturbed(Reading reading) throws ReplicaFault {
     for (int i = 0; i < READINGS; i++) {
       Timestamp began = Timestamp.of(clock.instant());
-      Timestamp stamp = cluster.stamp(account());
+      Timestamp stamp = stamp();
       if (!reading.run()) {
         return false;
       }
       // During a very long reading, a stamp can come and be reclaimed.
-      if (stamp.equals(cluster.stamp(account()))
-          && began.isAfter(backends.cluster().reclaimedBefore())) {
+      if (stamp.equals(stamp()) && began.isAfter(backends.cluster().reclaimedBefore())) {
         return true;
       }
     }
     throw new ReplicaFault(
         ReplicaFault.Kind.UNAVAILABLE,
         "large objects or symlinks were renamed or copied during each reading of the account");
+  }
+
+  private Timestamp stamp() throws ReplicaFault {
+    CopyStamps stamps =
+        new CopyStamps(backends.paid(Majorities.REQUESTS), new TimestampSource(clock));
+    return Majorities.about(ObjectPath.account(account()), () -> stamps.read(account()));
   }
 
   private boolean readAll() throws ReplicaFault {
@@ -287,12 +299,15 @@ public final class SegmentScan {
   private boolean remove(Segment segment) throws ReplicaFault {
     var name = new Ledger.Name(segment.path, segment.policy);
     try {
-      ObjectHead head = cluster.head(name, VersionId.NULL).head();
+      ObjectHead head = cluster.agreed(name, VersionId.NULL).head();
       if (!head.isLive() || head.stored().ticks() > segment.modified.ticks()) {
         return false;
       }
-      cluster.delete(name, new DeleteVersion(VersionId.NULL), head.data().nextTick());
-      return !cluster.head(name, VersionId.NULL).head().isLive();
+      DeviceChange deletion = new DeleteVersion(VersionId.NULL).at(head.data().nextTick());
+      return cluster.remove(
+              backends.place(segment.path, segment.policy),
+              new JudgedRemovals.Removal(head, JudgedState.of(head), deletion, Optional.empty()))
+          == JudgedRemovals.Result.REMOVED;
     } catch (ReplicaFault e) {
       if (e.kind() == ReplicaFault.Kind.STOPPED) {
         throw e;

@@ -32,12 +32,7 @@ public final class AgreedHeads {
   /// @throws Refusal if no majority agrees
   public ObjectHead read(Ledger.Name name, VersionId version, Timestamp now)
       throws InterruptedException, Refusal {
-    return answer(name, version, now).head();
-  }
 
-  /// The same with a device that has this state.
-  public BackendAnswer answer(Ledger.Name name, VersionId version, Timestamp now)
-      throws InterruptedException, Refusal {
     if (!cluster.policies().contains(name.policy())) {
       throw Refusal.unavailable("the manifest's storage policy is unknown");
     }
@@ -51,6 +46,7 @@ public final class AgreedHeads {
     agreed.ifPresent(BackendAnswer::discard);
     return agreed
         .filter(answer -> answer.isSuccess() || answer.status() == 404)
+        .map(BackendAnswer::head)
         .orElseThrow(() -> Refusal.unavailable("no majority agrees on the manifest"));
   }
 }

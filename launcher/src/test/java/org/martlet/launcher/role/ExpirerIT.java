@@ -186,8 +186,7 @@ class ExpirerIT extends ServiceCase {
     DeviceChange late = put(Versioning.NEVER, Map.of()).at(now()).withHeedsPromises(true);
     Body body = Body.of(BODY.getBytes(StandardCharsets.UTF_8));
     assertThat(
-            devices
-                .change(object.primaries().getFirst(), object, late, body)
+            changeOn(object.primaries().getFirst(), object, late, body)
                 .headers()
                 .get(BackendHeaders.PROMISED))
         .isEqualTo(atEnd.internal());

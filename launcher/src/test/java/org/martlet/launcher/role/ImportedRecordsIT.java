@@ -301,7 +301,7 @@ class ImportedRecordsIT extends NodeCase {
   private Place deleted(ObjectPath bucket, String name, Timestamp at) throws Exception {
     Place object = devices.place(in(bucket, name), 0);
     for (RingDevice device : object.primaries()) {
-      devices.change(device, object, new DeviceCommand.Delete(Versioning.NEVER).at(at));
+      changeOn(device, object, new DeviceCommand.Delete(Versioning.NEVER).at(at));
     }
     return object;
   }

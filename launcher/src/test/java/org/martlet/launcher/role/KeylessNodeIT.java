@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
 import org.martlet.cli.where.WhereCommand;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
@@ -53,7 +54,9 @@ class KeylessNodeIT extends NodeCase {
 
   /// Writes the stored bytes once more, later, to a place where they do not belong.
   private Timestamp misplace(Place object, RingDevice device, Place wrong) throws ReplicaFault {
-    Response read = devices.get(object.primaries().getFirst(), object);
+    Headers known =
+        Headers.of(BackendHeaders.KNOWS_ENCRYPTION, "true", BackendHeaders.KNOWS_FRAGMENTS, "true");
+    Response read = sendTo(object.primaries().getFirst(), object, "GET", known, Body.empty());
     ObjectHead head = ObjectHead.of(read.headers());
     Transfer sums =
         Transfer.known(
@@ -73,7 +76,7 @@ class KeylessNodeIT extends NodeCase {
             sums,
             Optional.empty());
     Timestamp at = now();
-    assertThat(devices.change(device, wrong, put.at(at), read.body()).status()).isEqualTo(201);
+    assertThat(changeOn(device, wrong, put.at(at), read.body()).status()).isEqualTo(201);
     return at;
   }
 
@@ -131,7 +134,7 @@ class KeylessNodeIT extends NodeCase {
     Headers past =
         Headers.of(Attributes.CRYPTO_META, "sealed")
             .set(Attributes.DELETE_AT, Instant.now().getEpochSecond() + 1);
-    devices.change(
+    changeOn(
         object.primaries().getFirst(),
         object,
         new DeviceCommand.Post(Optional.empty(), past).at(head(object).data().nextTick()));

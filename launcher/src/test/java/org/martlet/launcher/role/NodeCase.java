@@ -33,9 +33,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Place;
 import org.martlet.cli.status.StatusCommand;
+import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.http.Request;
+import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.model.ByteSize;
@@ -47,6 +54,9 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.CommandCodec;
+import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -368,5 +378,40 @@ abstract class NodeCase {
     Headers fields = Headers.of("X-Timestamp", now().internal(), name, value);
     assertThat(devices.ask(container.primaries().getFirst(), container, "POST", fields).status())
         .isEqualTo(204);
+  }
+
+  /// Changes an object on one device.
+  BackendAnswer changeOn(RingDevice device, Place object, DeviceChange change) {
+    return changeOn(device, object, change, Body.empty());
+  }
+
+  BackendAnswer changeOn(RingDevice device, Place object, DeviceChange change, Body body) {
+    Headers headers = CommandCodec.encode(change);
+    CommandCodec.hideFormat3(headers);
+    Response response =
+        sendTo(device, object, CommandCodec.method(change.command()), headers, body);
+    UnwantedBody.discard(response.body());
+    return BackendAnswer.withoutBody(response.status(), response.headers());
+  }
+
+  /// A request about an object to one device. The caller reads the response's body.
+  Response sendTo(RingDevice device, Place object, String method, Headers headers, Body body) {
+    String target =
+        "/"
+            + device.device()
+            + "/"
+            + object.placement().partition()
+            + PercentCoding.encodePath(object.path().toString());
+    headers
+        .set(BackendHeaders.POLICY_INDEX, object.policy())
+        .set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
+    Duration wait = Duration.ofMinutes(1);
+    Endpoint to = new Endpoint(device.ip(), device.port());
+    cluster.signature(runtime.clock()).sign(to, method, target, body.length(), headers);
+    return runtime
+        .client()
+        .send(to, new Request(method, target, headers, body), new Timeouts(wait, wait, wait))
+        .response()
+        .join();
   }
 }

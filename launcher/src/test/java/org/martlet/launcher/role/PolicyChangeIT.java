@@ -175,8 +175,7 @@ class PolicyChangeIT extends NodeCase {
         devices.place(ObjectPath.object(".moves", "jobs", Sha256.hex(c.getBytes(UTF_8))), 0);
     DeviceCommand expire =
         new DeviceCommand.Post(Optional.empty(), Headers.of(Attributes.DELETE_AT, "1000000000"));
-    assertThat(devices.change(job.primaries().getFirst(), job, expire.at(now())).status())
-        .isEqualTo(202);
+    assertThat(changeOn(job.primaries().getFirst(), job, expire.at(now())).status()).isEqualTo(202);
     send("DELETE", c, "");
 
     send("PUT", store("AUTH_again").path(), LARGE);

@@ -154,7 +154,7 @@ abstract class RemovalCase extends NodeCase {
               Transfer.plain(Md5.hex(new byte[1])),
               Optional.empty());
       for (RingDevice device : object.primaries()) {
-        assertThat(devices.change(device, object, put.at(at), Body.of(new byte[1])).status())
+        assertThat(changeOn(device, object, put.at(at), Body.of(new byte[1])).status())
             .isEqualTo(201);
       }
     }

@@ -167,4 +167,14 @@ class SegmentScanIT extends ScanCase {
     send("DELETE", "/" + account, "");
     assertThat(found(scan())).doesNotContain("a/1");
   }
+
+  @Test
+  void aSegmentThatGetsMetadataAtTheLastMomentStays() throws Exception {
+    SegmentScan scan = scan();
+    found(scan);
+    onceBefore(
+        "DELETE .*/a/1", () -> send("POST", path("segments/a/1"), "", "X-Object-Meta-A", "b"));
+    assertThat(scan.remove(segment -> true)).isEqualTo(new SegmentScan.Removed(3, 21, 1));
+    assertThat(get(path("segments/a/1"))).isEqualTo(BODY);
+  }
 }

@@ -262,7 +262,7 @@ abstract class ServiceCase extends NodeCase {
           command instanceof DeviceCommand.Put
               ? Body.of(BODY.getBytes(StandardCharsets.UTF_8))
               : Body.empty();
-      assertThat(devices.change(device(object, id), object, command.at(at), body).status())
+      assertThat(changeOn(device(object, id), object, command.at(at), body).status())
           .isBetween(201, 204);
     }
   }
