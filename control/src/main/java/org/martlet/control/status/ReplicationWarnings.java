@@ -206,7 +206,8 @@ final class ReplicationWarnings {
                     disk,
                     Words.count(passes.stream().mapToLong(Pass::handoffsHeld).sum())
                         + " old records that no primary knows are kept here and not handed over",
-                    "they may be the last replicas, or deleted while the device was away. To keep them, raise reclaim_age in [deletions]"
+                    "they may be the last replicas, or deleted while the device was away. They can hold up a change of the rings, and the purging of tombstones."
+                        + " To bring them back, deleted ones too, raise reclaim_age in [deletions]"
                         + " of that machine's cluster.toml above their age, restart it, and set it back when this message is gone. To give them up, see docs/run/alerts.md"));
   }
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
@@ -250,6 +252,25 @@ class ListingReplicationIT {
 
     assertThat(first.send("HEAD", PATH, new byte[0]).status()).isEqualTo(404);
     assertThat(handover.held()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatIsHeldHoldsARingUpOnlyIfAMajorityMayHaveHadIt(boolean isWhole) throws Exception {
+    deleteWithoutTheSecond();
+    forgetOnTheFirst();
+    if (isWhole) {
+      first.close();
+      first = new ListingNode(directory.resolve("without it"), ListingRings.EVERYWHERE);
+    }
+
+    assertThat(handOver(ring()).isParked()).as("one of two primaries").isFalse();
+    Handover ofAHandoff = handOver(Ring.of(0, ring().devices(), new int[][] {{0}}, 1));
+
+    assertThat(ofAHandoff.isParked()).isTrue();
+    assertThat(ofAHandoff.held()).isOne();
+    assertThat(first.send("GET", PATH, new byte[0]).body()).doesNotContain("object-00000001");
+    assertThat(head(second, "X-Container-Object-Count")).isEqualTo("2");
   }
 
   @Test

@@ -41,8 +41,6 @@ public final class ListingExchange implements SpaceExchange {
   /// A listing that has got rows during its handover is handed over again, which takes less time.
   private static final int HANDOVER_ATTEMPTS = 5;
 
-  private static final Handover HELD = new Handover(0, 0, 0, 1);
-
   private final ListingReplica local;
   private final RowReclaim rows;
   private final Function<RingDevice, ListingReplica> peers;
@@ -142,7 +140,9 @@ public final class ListingExchange implements SpaceExchange {
       }
       OfferedRows offer = OfferedRows.of(pass, local, listing, ours.get(), primaries, peers);
       if (offer.isUnknown()) {
-        return primaries.stream().allMatch(pass::mayAsk) ? HELD : new Handover(0, 1, 1, 0);
+        return primaries.stream().allMatch(pass::mayAsk)
+            ? held(offer.mayStay(listing))
+            : new Handover(0, 1, 1, 0);
       }
       boolean all = true;
       boolean allThatAnswer = true;
@@ -160,7 +160,7 @@ public final class ListingExchange implements SpaceExchange {
         return new Handover(0, 1, allThatAnswer && full.isEmpty() ? 1 : 0, 0);
       }
       if (offer.holdsRows()) {
-        return HELD;
+        return held(offer.mayStay(listing) && pass.full().mayWait(listing, full));
       }
       if (!full.isEmpty()) {
         boolean mayWait = pass.full().mayWait(listing, full);
@@ -178,6 +178,10 @@ public final class ListingExchange implements SpaceExchange {
       }
     }
     return new Handover(0, 1, 0);
+  }
+
+  private static Handover held(boolean mayStay) {
+    return new Handover(0, 0, 0, 1, mayStay ? 1 : 0);
   }
 
   /// @return `SAME` if the primary has all of it

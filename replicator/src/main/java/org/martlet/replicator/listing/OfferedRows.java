@@ -42,6 +42,7 @@ final class OfferedRows implements ListingRows {
 
   private boolean isUnknown;
   private boolean holdsRows;
+  private boolean lacksAnswer;
 
   private OfferedRows(Pass pass, ListingRows local) {
     this.pass = pass;
@@ -85,6 +86,7 @@ final class OfferedRows implements ListingRows {
         }
       }
     } catch (ReplicaFault e) {
+      lacksAnswer = true;
       pass.failed(primary, e);
     }
   }
@@ -92,6 +94,11 @@ final class OfferedRows implements ListingRows {
   /// Whether the whole listing is held back.
   boolean isUnknown() {
     return isUnknown;
+  }
+
+  /// Whether a ring may settle without what is held back.
+  boolean mayStay(ObjectHash listing) {
+    return !lacksAnswer && pass.full().mayHold(listing);
   }
 
   /// Whether an exchange has gone without a row.
@@ -126,6 +133,7 @@ final class OfferedRows implements ListingRows {
                   unknown);
             }
           } catch (ReplicaFault e) {
+            lacksAnswer = true;
             pass.failed(primary, e);
           }
         });

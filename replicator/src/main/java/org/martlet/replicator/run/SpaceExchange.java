@@ -73,7 +73,7 @@ public interface SpaceExchange {
   /// @param silent how many of those kept wait only for primaries that do not answer: until these
   ///     are back, nothing can be done
   /// @param held past the reclaim age and unknown to every primary: an operator must look at them
-  /// @param parked how many of those kept wait only for room, and may: see [FullPeers]
+  /// @param parked how many of those kept or held may stay while a ring settles: see [FullPeers]
   record Handover(long forgotten, long kept, long silent, long held, long parked) {
     public static final Handover NOTHING = new Handover(0, 0, 0, 0);
 
@@ -104,8 +104,8 @@ public interface SpaceExchange {
     }
 
     /// Whether something is left, but no change of the ring has to wait for it.
-    boolean isParked() {
-      return kept > 0 && parked == kept && held == 0;
+    public boolean isParked() {
+      return parked > 0 && parked == kept + held;
     }
 
     public boolean isComplete() {
