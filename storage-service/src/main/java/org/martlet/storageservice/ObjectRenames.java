@@ -94,6 +94,12 @@ public final class ObjectRenames {
         containers.allowOpenObjects(caller, containerOf(to), acl.get());
       }
       Stored written = create(caller, copy, to);
+      try {
+        copy.noteCopy();
+      } catch (Failure failure) {
+        delete(new FollowUp(caller), to, written.at());
+        throw failure;
+      }
       if (!deleteUnchanged(caller, from, before)) {
         delete(new FollowUp(caller), to, written.at());
         throw conflict(name(from) + " was changed or deleted meanwhile, and is not renamed.");
@@ -172,7 +178,7 @@ public final class ObjectRenames {
   private Stored create(Caller caller, ObjectCopy copy, ObjectPath to) throws InterruptedException {
     NewObject same = copy.sameObject().onlyIf(Optional.of(WriteCondition.ABSENT));
     try {
-      return copy.transfer(() -> objects.write(caller, to, same, copy.body()));
+      return copy.transferUnnoted(() -> objects.write(caller, to, same, copy.body()));
     } catch (Failure failure) {
       throw failure.kind() == Failure.Kind.CONDITION || failure.kind() == Failure.Kind.RIVAL
           ? taken(to)

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.clusterclient.object.Refusal;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
@@ -40,6 +42,7 @@ class ObjectRenamesTest {
   private final Caller caller = new AnyCaller();
   private Runnable afterTheCopy = () -> {};
   private Runnable beforeTheDeletion = () -> {};
+  private Runnable atTheStamp = () -> {};
   private ObjectRenames renames;
 
   /// Lets others act between the steps, and deletes only the body that a condition names.
@@ -55,6 +58,11 @@ class ObjectRenamesTest {
       set(path, BackendHeaders.DATA_TIMESTAMP, stored.at());
       afterTheCopy.run();
       return stored;
+    }
+
+    @Override
+    public void copiedReference(Caller by, String account) {
+      atTheStamp.run();
     }
 
     @Override
@@ -85,7 +93,7 @@ class ObjectRenamesTest {
     containers.put(caller, ObjectPath.container("a", "c"), new Headers(), Optional.empty());
     ObjectAccess access = new ObjectAccess(cache);
     var classes = new StorageClasses(policies, access, (of, to) -> Optional.empty(), () -> true);
-    renames = new ObjectRenames(memory, new Interrupted(), access, containers, classes);
+    renames = new ObjectRenames(new Interrupted(), new Interrupted(), access, containers, classes);
     memory.keep(FROM, "text");
     set(FROM, BackendHeaders.DATA_TIMESTAMP, Timestamp.ofTicks(5));
   }
@@ -113,5 +121,21 @@ class ObjectRenamesTest {
   void anAclThatIsSetDuringTheCopyIsNotLost() {
     afterTheCopy = () -> set(FROM, BackendHeaders.ACL_TIMESTAMP, Timestamp.ofTicks(6));
     assertThatItKeepsItsName();
+  }
+
+  @Test
+  void aRenameWhoseStampFailsCanBeRepeated() throws InterruptedException {
+    memory.all.get(FROM).attributes().set(Attributes.DLO_MANIFEST, "c/segments");
+    Failure refusal = Failure.of(Refusal.unavailable("no majority"));
+    atTheStamp =
+        () -> {
+          throw refusal;
+        };
+    assertThatThrownBy(() -> renames.rename(caller, FROM, TO)).isSameAs(refusal);
+    assertThat(memory.all).containsOnlyKeys(FROM);
+
+    atTheStamp = () -> assertThat(memory.all).containsOnlyKeys(FROM, TO);
+    renames.rename(caller, FROM, TO);
+    assertThat(memory.all).containsOnlyKeys(TO);
   }
 }

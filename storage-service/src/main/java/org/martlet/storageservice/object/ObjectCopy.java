@@ -200,10 +200,15 @@ public final class ObjectCopy implements AutoCloseable {
 
   /// Stores [#body] as something other than an object, such as a part of an upload.
   public <T> T transfer(Transfer<T> transfer) throws InterruptedException {
+    T result = transferUnnoted(transfer);
+    noteCopy();
+    return result;
+  }
+
+  /// The same for a caller that goes on with [#noteCopy] itself.
+  public <T> T transferUnnoted(Transfer<T> transfer) throws InterruptedException {
     try {
-      T result = transfer.run();
-      noteCopy();
-      return result;
+      return transfer.run();
     } catch (Failure failure) {
       throw switch (failure.kind()) {
         case CLIENT_GONE, CLIENT_TOO_SLOW, WRONG_DIGEST ->
