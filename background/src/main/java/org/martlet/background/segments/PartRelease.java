@@ -115,8 +115,13 @@ final class PartRelease {
     return ledger.upload().isEmpty()
         && ledger.holders().stream()
             .filter(holder -> !arrived.contains(holder))
-            .map(holder -> Duration.between(holder.entered().toInstant(), clock.instant()).abs())
-            .anyMatch(age -> age.compareTo(LONGEST_WRITE) < 0);
+            .anyMatch(holder -> isRecent(holder, clock));
+  }
+
+  /// Whether a holder's manifest is still waited for, if it has not arrived.
+  static boolean isRecent(Holder holder, InstantSource clock) {
+    Duration age = Duration.between(holder.entered().toInstant(), clock.instant()).abs();
+    return age.compareTo(LONGEST_WRITE) < 0;
   }
 
   /// Whether an upload that has ended still has records of parts, or attempts that do not count.

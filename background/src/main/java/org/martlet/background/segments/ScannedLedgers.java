@@ -26,11 +26,13 @@ final class ScannedLedgers {
   private final Backends backends;
   private final Majorities cluster;
   private final Ledgers ledgers;
+  private final InstantSource clock;
 
   ScannedLedgers(Backends backends, Majorities cluster, InstantSource clock) {
     this.backends = backends;
     this.cluster = cluster;
     this.ledgers = backends.ledgers(clock);
+    this.clock = clock;
   }
 
   /// @param parts the container
@@ -50,7 +52,7 @@ final class ScannedLedgers {
 
   private record Seen(LedgerMark mark, Ledger ledger) {}
 
-  /// Whether the ledger names a record that exists, whatever listings show.
+  /// Whether the ledger names a record that exists or is on its way, whatever listings show.
   boolean isInUse(Upload upload) throws ReplicaFault {
     Optional<Seen> seen = look(upload);
     return seen.isPresent() && isInUse(seen.get());
@@ -100,6 +102,9 @@ final class ScannedLedgers {
     for (Ledger.Holder holder : open.holders()) {
       ObjectHead head = cluster.agreed(holder.name(), holder.written().version()).head();
       if (head.isLive() && seen.mark.upload().equals(head.attributes().get(Attributes.UPLOAD_ID))) {
+        return true;
+      }
+      if (holder.written().at().isAfter(head.data()) && PartRelease.isRecent(holder, clock)) {
         return true;
       }
     }

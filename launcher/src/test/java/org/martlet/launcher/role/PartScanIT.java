@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -226,6 +227,16 @@ class PartScanIT extends ScanCase {
   }
 
   @Test
+  void aManifestThatIsStillOnItsWayKeepsTheParts() throws Exception {
+    enter();
+    abort();
+    ahead = Duration.ofMinutes(50);
+    freeNow();
+    assertThat(there()).hasSize(4);
+    assertThat(ledgers().look(mark())).isInstanceOf(Ledger.Open.class);
+  }
+
+  @Test
   void aWriterWhoEntersBeforeTheLedgerIsClosedKeepsTheParts() throws Exception {
     abort();
     onceBefore("(?!HEAD|GET).*/.ledgers/uploads/.*", this::enter);
@@ -239,6 +250,7 @@ class PartScanIT extends ScanCase {
     enter();
     ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
     abort();
+    ahead = Duration.ofMinutes(61);
     freeNow();
     assertThat(there()).isEmpty();
     assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.CLOSED);
