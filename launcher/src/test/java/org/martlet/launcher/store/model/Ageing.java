@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.model; import java.util.stream.Stream;
+package org.martlet.launcher.store.model;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// What expiries and lifecycle rules allow the services to do to a name, and what they demand.
 record Ageing(Name name, Knowledge known, Clocks clocks) {
@@ -103,17 +104,24 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
             || (newer.size() > rule.newer()
                 && newer.stream().filter(Version::hasBody).count() >= rule.newer());
     // What has taken its place may have been overwritten since, or removed by the rule.
-Stream<Version> successors = name.versions.stream().filter(other -> other != version && !other.write.isRefused() && other.removals.stream().noneMatch(Attempt::isAcknowledged));
-return isSurplus && !newer.isEmpty() && successors
-            .anyMatch(
+    Stream<Version> successors =
+        name.versions.stream()
+            .filter(
                 other ->
-                    other.ranks().stream()
-                        .filter(its -> !its.precedes(rank))
-                        .anyMatch(
-                            its ->
-                                clocks.mayBeOld(
-                                    its == other.write ? other.since : its.from,
-                                    rule.noncurrentDays())));
+                    other != version
+                        && !other.write.isRefused()
+                        && other.removals.stream().noneMatch(Attempt::isAcknowledged));
+    return isSurplus
+        && !newer.isEmpty()
+        && successors.anyMatch(
+            other ->
+                other.ranks().stream()
+                    .filter(its -> !its.precedes(rank))
+                    .anyMatch(
+                        its ->
+                            clocks.mayBeOld(
+                                its == other.write ? other.since : its.from,
+                                rule.noncurrentDays())));
   }
 
   /// Checks a version that is still there although a rule has been in force for long.

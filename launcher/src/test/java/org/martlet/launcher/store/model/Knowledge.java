@@ -1,6 +1,8 @@
-package org.martlet.launcher.store.model; import java.util.Set; import java.util.HashSet;
+package org.martlet.launcher.store.model;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// What follows from the history of one name: which versions must be there, may be there, or must
 /// be gone, and which may be current.
@@ -8,15 +10,19 @@ import java.util.List;
 /// @param countsReads whether reads bind, too: "no read goes back in time". They do not bind
 ///     listings: "a write that got 503 can be readable before it is listed"
 record Knowledge(List<Version> versions, boolean countsReads, Set<Version> gone) {
-Knowledge(List<Version> versions, boolean countsReads) { this(versions, countsReads, new HashSet<>()); }
+  Knowledge(List<Version> versions, boolean countsReads) {
+    this(versions, countsReads, new HashSet<>());
+  }
 
   boolean hasHappened(Version version) {
     return version.write.isAcknowledged() || (countsReads && version.wasRead);
   }
 
-  boolean mustBeGone(Version version) { return gone.contains(version) || (hasEnded(version) && gone.add(version)); }
+  boolean mustBeGone(Version version) {
+    return gone.contains(version) || (hasEnded(version) && gone.add(version));
+  }
 
-private boolean hasEnded(Version version) {
+  private boolean hasEnded(Version version) {
     return version.write.isRefused()
         || (countsReads && version.wasMissed)
         || version.removals.stream().anyMatch(Attempt::isAcknowledged)
@@ -51,8 +57,10 @@ private boolean hasEnded(Version version) {
 
   /// "Swift's `PUT ?version-id=` makes the name forget which version was made current before."
   Attempt certainRank(Version version) {
-    if (version.promotions.isEmpty()) { return version.write; }
-Attempt last = version.ranks().getLast();
+    if (version.promotions.isEmpty()) {
+      return version.write;
+    }
+    Attempt last = version.ranks().getLast();
     boolean isLatest =
         versions.stream()
             .filter(other -> other != version)

@@ -14,7 +14,8 @@ public final class Name {
   public final String key;
 
   final List<Version> versions = new ArrayList<>();
-  final Knowledge known = new Knowledge(versions, true); final Knowledge acknowledged = new Knowledge(versions, false);
+  final Knowledge known = new Knowledge(versions, true);
+  final Knowledge acknowledged = new Knowledge(versions, false);
 
   /// The ids of the last listing, the newest first.
   final List<String> listed = new ArrayList<>();

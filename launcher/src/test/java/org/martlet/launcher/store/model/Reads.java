@@ -1,10 +1,11 @@
-package org.martlet.launcher.store.model; import java.util.Optional;
+package org.martlet.launcher.store.model;
 
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,13 +30,19 @@ public final class Reads {
 
   /// A GET of the name has returned a body.
   ///
-/// @return the id of its version. The response to a symlink has that of its target
-public String current(String id, byte[] bytes, Instant asked) {
- Optional<Version> link = name.mayShow().stream().filter(one -> one.content.isLinked() && Arrays.equals(one.content.bytes(), bytes)).findFirst();
- if (link.isEmpty()) { currentVersion(id, bytes, asked); }
- return link.map(one -> one.id).orElse(id); }
+  /// @return the id of its version. The response to a symlink has that of its target
+  public String current(String id, byte[] bytes, Instant asked) {
+    Optional<Version> link =
+        name.mayShow().stream()
+            .filter(one -> one.content.isLinked() && Arrays.equals(one.content.bytes(), bytes))
+            .findFirst();
+    if (link.isEmpty()) {
+      currentVersion(id, bytes, asked);
+    }
+    return link.map(one -> one.id).orElse(id);
+  }
 
-private void currentVersion(String id, byte[] bytes, Instant asked) {
+  private void currentVersion(String id, byte[] bytes, Instant asked) {
     List<Version> current = new ArrayList<>(find(id, bytes));
     current.retainAll(known.mayBeCurrent());
     Violation.unless(!current.isEmpty(), "a read shows the newest version", id, bytes.length, name);

@@ -52,8 +52,14 @@ public final class Snapshot {
   public Runnable restore(Attempt attempt) {
     List<Runnable> results = new ArrayList<>();
     for (Name name : bucket.names()) {
+      // The version of that time "may have been a `null` that is overwritten".
+      boolean mayBeGone =
+          name.versions.stream().anyMatch(one -> one.isNull() && one.write.until().isAfter(time));
       boolean isExact =
-          !doubtful.contains(name.key) && isPlain(name) && name.known.mayBeCurrent().size() <= 1;
+          !mayBeGone
+              && !doubtful.contains(name.key)
+              && isPlain(name)
+              && name.known.mayBeCurrent().size() <= 1;
       Optional<Version> then = shown.getOrDefault(name.key, Optional.empty());
       Optional<Version> now = name.mayShow().stream().findFirst();
       Attempt anything = attempt.sureIf(false);

@@ -115,7 +115,9 @@ final class Buckets {
             .map(name -> name.path().substring(1))
             .toList();
     // Most faults need several steps on one name.
-    List<String> again = Collections.nCopies(paths.contains(last) ? 4 * paths.size() : 0, last);
+    List<String> again =
+        Collections.nCopies(
+            paths.contains(last) ? (stage.services.isHeld() ? 40 : 4) * paths.size() : 0, last);
     last = step.draw(label, PLAIN + "/a", Stream.concat(paths.stream(), again.stream()).toList());
     String[] path = last.split("/");
     return open(step, path[0]).name(path[1]);
@@ -144,7 +146,10 @@ final class Buckets {
     Skipped.unless(stage.other.isPresent() || !(name.equals(OLD) || name.equals(SENT)));
     Bucket bucket = model(name);
     if (doubtful.contains(bucket)) {
-      stage.requests.finishParked(); } if (doubtful.contains(bucket)) { delete(Step.parse("again"), bucket);
+      stage.requests.finishParked();
+    }
+    if (doubtful.contains(bucket)) {
+      delete(Step.parse("again"), bucket);
       Skipped.unless(!doubtful.contains(bucket));
     }
     if (!ready.contains(bucket)) {

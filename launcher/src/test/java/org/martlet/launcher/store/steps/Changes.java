@@ -1,9 +1,10 @@
-package org.martlet.launcher.store.steps; import java.util.Map;
+package org.martlet.launcher.store.steps;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Version;
 import org.martlet.launcher.store.world.Answer;
@@ -95,7 +96,11 @@ record Changes(Stage stage) {
         name.mayLackBody(id) || !name.body(id).map(one -> one.isLocked(stage.clocks)).orElse(false),
         Answer::isSuccess,
         "a locked version stays");
-    name.remove(id, change.attempt); Map<String, String> bypass = name.bucket.name.equals(Buckets.VAULT) && step.flag(Feature.LOCKS, 5, "bypass") ? Map.of("x-amz-bypass-governance-retention", "true") : Map.of();
+    name.remove(id, change.attempt);
+    Map<String, String> bypass =
+        name.bucket.name.equals(Buckets.VAULT) && step.flag(Feature.LOCKS, 5, "bypass")
+            ? Map.of("x-amz-bypass-governance-retention", "true")
+            : Map.of();
     change.send(
         step.pick("api", "s3", "swift").equals("s3")
             ? Call.s3("DELETE", name.path() + "?versionId=" + id).with(bypass)

@@ -1,5 +1,6 @@
 package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import java.time.Instant;
 import java.util.Arrays;
@@ -164,7 +165,7 @@ final class Comparison {
 
   /// The rows of an S3 listing, by their names.
   static ListMultimap<String, Reads.Row> rows(Answer listing) {
-    ListMultimap<String, Reads.Row> rows = com.google.common.collect.LinkedListMultimap.create();
+    ListMultimap<String, Reads.Row> rows = LinkedListMultimap.create();
     for (String row : Answer.elements(listing.text(), "Version|DeleteMarker|Contents")) {
       String size = Answer.element(row, "Size");
       rows.put(

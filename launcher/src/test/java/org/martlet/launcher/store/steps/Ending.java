@@ -16,10 +16,12 @@ import org.martlet.launcher.store.world.Site;
 
 /// The last two steps of a seed.
 record Ending(Stage stage) {
-  /// What a cluster keeps for itself: its layout, users, keys, remotes, and one state for each job.
+  /// What a cluster keeps for itself, whatever it has stored; and what restores remember "for a
+  /// year".
   private static final Pattern KEPT =
       Pattern.compile(
-          "/\\.(layout|cluster|users|access|encryption|remotes|capacity|mirrors/(queues/census|gaps/all)).*|.* CHOICE .*");
+          "/\\.(cluster|users|encryption"
+              + "|mirrors/queues/census|mirrors/gaps/all|restores/jobs/choices).*");
 
   /// Heals, lets 40 days pass, and reads everything again.
   void age(Step step) throws IOException {
@@ -27,7 +29,8 @@ record Ending(Stage stage) {
     stage.services.live(Duration.ofDays(40), () -> false);
     stage.jobs.collect();
     stage.mirror.finish();
-    stage.comparison.all(Comparison.Rigour.SETTLED); stage.uploads.checkNoSpareParts(leftovers());
+    stage.comparison.all(Comparison.Rigour.SETTLED);
+    stage.uploads.checkNoSpareParts(leftovers());
   }
 
   private void settle(Step step) throws IOException {

@@ -68,6 +68,7 @@ final class Faults {
 
   void stop(Step step) throws IOException {
     Machine machine = step.oneOf("machine", stage.machines());
+    startAll();
     stop(machine);
     if (stage.site.machines.size() == 1 && machine == stage.site.first()) {
       machine.start();

@@ -28,11 +28,7 @@ final class Generator {
   private final Step.Dice dice;
   private final List<Action> urn = new ArrayList<>();
   private final int steps;
-  private final Deque<Action> ending =
-      new ArrayDeque<>(
-          Boolean.getBoolean("noend")
-              ? List.of(Action.REPAIR)
-              : List.of(Action.AGE, Action.DELETE_ALL));
+  private final Deque<Action> ending = new ArrayDeque<>(List.of(Action.AGE, Action.DELETE_ALL));
 
   /// How often a step leaves the rhythm.
   private final double disorder;
@@ -42,7 +38,7 @@ final class Generator {
   private Action rival;
 
   /// Whether the rival comes between any two requests of the trapped work. That is worth its
-/// steps for renames, each of which moves what the work looks for.
+  /// steps for renames, each of which moves what the work looks for.
   private boolean isSteady;
 
   Generator(long seed, int steps) {
@@ -110,11 +106,13 @@ final class Generator {
   /// A client mostly keeps doing the same while the trapped work goes on bit by bit.
   private Action besideTrap() {
     if (rival == null || (!isSteady && dice.random().nextInt(6) == 0)) {
-      
+
       rival = any(urn.stream().filter(action -> action.role == Action.Role.CHANGE).toList());
-      isSteady = rival == Action.RENAME && dice.random().nextInt(4) > 0; return rival; }
-isSteady &= dice.random().nextInt(100) > 0;
-    if (last != Action.GO_ON && (isSteady || dice.random().nextInt(10) < 7)) {
+      isSteady = rival == Action.RENAME && dice.random().nextInt(4) > 0;
+      return rival;
+    }
+    isSteady &= dice.random().nextInt(100) > 0;
+    if (last != Action.GO_ON && dice.random().nextInt(10) < 7) {
       return Action.GO_ON;
     }
     return isSteady || dice.random().nextBoolean() ? rival : any(urn);

@@ -44,8 +44,10 @@ final class Imports {
       stage.requests.need(stage.site, Call.admin("POST", PATH + "/start").document("{}"));
       phase = Phase.OPEN;
     }
-    if (phase.compareTo(Phase.VERIFIED) < 0 && step.flag(Feature.IMPORT, 3, "again")) { phase = Phase.OPEN; }
-switch (phase) {
+    if (phase.compareTo(Phase.VERIFIED) < 0 && step.flag(Feature.IMPORT, 3, "again")) {
+      phase = Phase.OPEN;
+    }
+    switch (phase) {
       case OPEN -> {
         if (!step.flag(Feature.IMPORT, 4, "later")) {
           begin(step, "/copy", "{}", Phase.COPYING);

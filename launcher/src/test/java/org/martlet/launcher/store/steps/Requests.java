@@ -1,5 +1,6 @@
 package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,8 +132,7 @@ final class Requests {
   private static final Pattern INNER_ERROR =
       Pattern.compile("<Error>|Response Status: [45]|Number Not Found: [1-9]");
 
-  final Multiset<Attempt.Outcome> outcomes =
-      com.google.common.collect.EnumMultiset.create(Attempt.Outcome.class);
+  final Multiset<Attempt.Outcome> outcomes = EnumMultiset.create(Attempt.Outcome.class);
   private final Stage stage;
   private Change parked;
 

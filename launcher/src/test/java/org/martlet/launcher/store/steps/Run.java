@@ -27,7 +27,8 @@ public final class Run {
   private Run() {}
 
   public static Run replay(List<String> lines) {
-    Iterator<String> rest = lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).iterator();
+    Iterator<String> rest =
+        lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).iterator();
     return new Run()
         .play(any -> rest.hasNext() ? Optional.of(Step.parse(rest.next())) : Optional.empty());
   }

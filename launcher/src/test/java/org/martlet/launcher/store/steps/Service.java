@@ -26,7 +26,7 @@ public enum Service {
       Trap.Sender.SERVICE),
   SCRUBBING("audit-.*", Feature.DAMAGE, Trap.Sender.REPAIR),
   COMPACTION("compact-.*", Feature.RESTARTS, Trap.Sender.REPAIR),
-  ENCRYPT_JOB("encrypt-all", Feature.ENCRYPTION, Trap.Sender.JOB),
+  ENCRYPT_JOB("encrypt-stored", Feature.ENCRYPTION, Trap.Sender.JOB),
   MOVE_JOB("move-bodies", Feature.ERASURE, Trap.Sender.JOB),
   RESTORE_JOB("restore", Feature.RESTORE, Trap.Sender.JOB),
   IMPORT_JOB("import", Feature.IMPORT, Trap.Sender.JOB),

@@ -1,5 +1,6 @@
-package org.martlet.launcher.store.steps; import com.google.common.collect.Comparators;
+package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.Comparators;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -183,11 +184,11 @@ final class Services {
   /// What the trap holds goes on: for some requests, or to its end.
   void goOn(Step step) {
     Skipped.unless(isHeld());
+    Trap trap = stage.world.network.trap().orElseThrow();
     String requests = step.pick("requests", "all", "all", "0", "0", "1", "3", "6");
     if (requests.equals("all")) {
       release();
     } else {
-      Trap trap = stage.world.network.trap().orElseThrow();
       trap.release(Integer.parseInt(requests));
       stage.world.awaitOrTrap("trapped work", this::isIdle);
       if (trap.sender == Trap.Sender.JOB) {
@@ -195,6 +196,9 @@ final class Services {
       }
     }
     stage.comparison.touchAll();
+    if (trap.sender == Trap.Sender.COMMAND && command.isDone()) {
+      stage.comparison.read(step);
+    }
   }
 
   private boolean isIdle() {
@@ -258,7 +262,8 @@ final class Services {
     round();
     for (Instant end = stage.clocks.now().plus(time);
         stage.clocks.now().isBefore(end) && !isEnough.getAsBoolean(); ) {
-      stage.world.leap(Comparators.min(time, STRIDE.multipliedBy(2))); round();
+      stage.world.leap(Comparators.min(time, STRIDE.multipliedBy(2)));
+      round();
     }
   }
 
@@ -266,7 +271,7 @@ final class Services {
   void round() {
     stage.world.leap(GRACE);
     Stream.of(Service.values()).forEach(service -> run(service, stage.machines()));
-    replicated = stage.clocks.now();
+    noteReplication();
     stage.world.leap(GRACE);
     Stream.of(Service.PART_REMOVER, Service.SWEEPER)
         .forEach(service -> run(service, stage.machines()));
@@ -276,6 +281,12 @@ final class Services {
     stage.world.leap(Duration.ofSeconds(31));
     Stream.of(Service.HINTS, Service.REPLICATION, Service.PREVIOUS_RINGS)
         .forEach(service -> run(service, stage.machines()));
-    replicated = stage.clocks.now();
+    noteReplication();
+  }
+
+  private void noteReplication() {
+    if (stage.machines().stream().allMatch(Machine::runs)) {
+      replicated = stage.clocks.now();
+    }
   }
 }

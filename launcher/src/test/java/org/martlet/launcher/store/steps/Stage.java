@@ -63,7 +63,10 @@ final class Stage {
     List<String> shapes =
         needsCluster
             ? List.of("3x2", "3x2", "3x1")
-            : List.of(step.has(Feature.ERASURE) ? "1x3" : "1x1", step.has(Feature.RINGS) || step.has(Feature.ERASURE) ? "3x2" : "1x1", "1x3");
+            : List.of(
+                step.has(Feature.ERASURE) ? "1x3" : "1x1",
+                step.has(Feature.RINGS) || step.has(Feature.ERASURE) ? "3x2" : "1x1",
+                "1x3");
     String[] size = step.draw("disks", "1x1", shapes).split("x");
     int machines = Integer.parseInt(size[0]);
     int disks = Integer.parseInt(size[1]);

@@ -1,8 +1,9 @@
-package org.martlet.launcher.store.steps; import java.util.List;
+package org.martlet.launcher.store.steps;
 
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
@@ -24,9 +25,9 @@ final class Uploads {
   private final Map<Name, Upload> open = new HashMap<>();
 
   /// The number of parts of each upload that its first completion has ended.
-private final Map<String, Integer> completed = new HashMap<>();
+  private final Map<String, Integer> completed = new HashMap<>();
 
-Uploads(Stage stage) {
+  Uploads(Stage stage) {
     this.stage = stage;
   }
 
@@ -45,8 +46,18 @@ Uploads(Stage stage) {
   private void part(Step step, Name name) {
     Upload upload = open.containsKey(name) ? open.get(name) : create(step, name);
     open.put(name, new Upload(upload.target, upload.begun, upload.traits, null, ""));
+    // Under the tests' compiler, each read of such a body would take a second to decrypt.
     int first =
-        step.maybe(Feature.MULTIPART, 1, "parts", "2", Step.NO, Step.NO, Step.NO, Step.NO, Step.NO)
+        step.maybe(
+                    Feature.MULTIPART,
+                    step.has(Feature.ENCRYPTION) ? 0 : 1,
+                    "parts",
+                    "2",
+                    Step.NO,
+                    Step.NO,
+                    Step.NO,
+                    Step.NO,
+                    Step.NO)
                 .isPresent()
             ? LEAST_PART
             : 0;
@@ -122,8 +133,11 @@ Uploads(Stage stage) {
                   "an open upload stays",
                   upload.target,
                   answer);
-              if (isOpen && answer.isSuccess()) { completed.put(upload.target.split("=")[1], Answer.elements(upload.parts, "Part").size()); }
-if (!answer.isFailure() && answer.status() != 412) {
+              if (isOpen && answer.isSuccess()) {
+                completed.put(
+                    upload.target.split("=")[1], Answer.elements(upload.parts, "Part").size());
+              }
+              if (!answer.isFailure() && answer.status() != 412) {
                 open.remove(name, upload);
               }
             });
@@ -142,9 +156,17 @@ if (!answer.isFailure() && answer.status() != 412) {
     stage.requests.of(step, name).refusedBy(404, 409).send(Call.s3("DELETE", upload.target));
   }
 
-/// @param records of all devices, after quiet weeks
-void checkNoSpareParts(List<String> records) {
- completed.forEach((id, parts) -> {
-  List<String> left = records.stream().filter(line -> line.contains("/" + id + "/") && line.contains(" OWN live ")).map(line -> line.split(" ")[0]).distinct().toList();
-  Violation.unless(left.size() <= parts, "only the parts that an object uses stay", left); }); }
+  /// @param records of all devices, after quiet weeks
+  void checkNoSpareParts(List<String> records) {
+    completed.forEach(
+        (id, parts) -> {
+          List<String> left =
+              records.stream()
+                  .filter(line -> line.contains("/" + id + "/") && line.contains(" OWN live "))
+                  .map(line -> line.split(" ")[0])
+                  .distinct()
+                  .toList();
+          Violation.unless(left.size() <= parts, "only the parts that an object uses stay", left);
+        });
+  }
 }

@@ -24,6 +24,7 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.Readiness;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.Platform;
@@ -34,6 +35,7 @@ import org.martlet.control.machine.Network.Https;
 import org.martlet.control.machine.Network.Ports;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.StorageNodes;
+import org.martlet.control.status.Survey;
 import org.martlet.launcher.MachineServices;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.serve.MachineService;
@@ -132,7 +134,11 @@ public final class Machine {
                 .set("server", "drain", "10 ms")
                 .set("reports", "interval", "100 ms"));
     // However full the host is.
-for (Path directory : disks) { disk.showSpace(home.devices().resolve(directory.getFileName()), new DiskSpace(DISK_BYTES, DISK_BYTES)); } }
+    for (Path directory : disks) {
+      disk.showSpace(
+          home.devices().resolve(directory.getFileName()), new DiskSpace(DISK_BYTES, DISK_BYTES));
+    }
+  }
 
   public void start() throws IOException {
     if (process == null) {
@@ -159,7 +165,8 @@ for (Path directory : disks) { disk.showSpace(home.devices().resolve(directory.g
   }
 
   void awaitReady() {
-    world.await("the start of " + host, () -> process.runtime().readiness().whyNot().isEmpty());
+    Readiness readiness = process.runtime().readiness();
+    world.await("the start of " + host + readiness.whyNot(), () -> readiness.whyNot().isEmpty());
   }
 
   public void stop() {
@@ -206,8 +213,7 @@ for (Path directory : disks) { disk.showSpace(home.devices().resolve(directory.g
     return world.call(
         "status",
         () ->
-            new org.martlet.control.status.Survey(
-                    new StorageNodes(cluster(), Duration.ofSeconds(30), nodes()), timing)
+            new Survey(new StorageNodes(cluster(), Duration.ofSeconds(30), nodes()), timing)
                 .take());
   }
 

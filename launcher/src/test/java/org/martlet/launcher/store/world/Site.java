@@ -1,5 +1,6 @@
 package org.martlet.launcher.store.world;
 
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class Site {
       layout = next;
     }
     for (Machine machine : machines) {
-      com.google.common.io.MoreFiles.deleteDirectoryContents(machine.home.rings());
+      MoreFiles.deleteDirectoryContents(machine.home.rings());
       new LayoutFile(machine.home.rings()).install(layout.withRevision(2));
       machine.configure();
       machine.launch();
