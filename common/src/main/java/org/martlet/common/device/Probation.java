@@ -192,7 +192,9 @@ public final class Probation {
   }
 
   private static int checksum(ByteBuffer file) {
-    return Hashing.crc32c().hashBytes(file.array(), 0, file.capacity() - Integer.BYTES).asInt();
+    return Hashing.crc32c()
+        .hashBytes(file.duplicate().clear().limit(file.capacity() - Integer.BYTES))
+        .asInt();
   }
 
   private static long hash(String name) {
