@@ -68,7 +68,10 @@ final class PartRelease {
     if (!(seen instanceof Open open)) {
       return Verdict.NOTHING;
     }
-    boolean hasEnded = open.upload().isEmpty() || isDeleted(open.upload().get());
+    Optional<PartStore.Shown> record =
+        open.upload().isEmpty()
+            ? Optional.empty()
+            : Optional.of(store.show(open.upload().get(), VersionId.NULL));
     List<Holder> gone = new ArrayList<>();
     List<Holder> arrived = new ArrayList<>();
     for (Holder holder : open.holders()) {
@@ -80,6 +83,7 @@ final class PartRelease {
         arrived.add(holder);
       }
     }
+    boolean hasEnded = record.map(shown -> isDeleted(shown, arrived)).orElse(true);
     if (open.without(gone, hasEnded).equals(open) && !hasLeftovers(mark, open)) {
       return new Verdict(Optional.empty(), 0, awaitsWriter(open, arrived));
     }
@@ -106,9 +110,12 @@ final class PartRelease {
         : Verdict.NOTHING;
   }
 
-  private boolean isDeleted(Ledger.Name upload) throws ReplicaFault {
-    PartStore.Shown shown = store.show(upload, VersionId.NULL);
-    return !shown.isLive() && shown.written().isAfter(Timestamp.ZERO);
+  /// A remover that is a week late finds no tombstone of the upload any more. Then a manifest that
+  /// was stored long ago shows its end. That holder stays, so absence closes no ledger.
+  private boolean isDeleted(PartStore.Shown upload, List<Holder> arrived) {
+    return !upload.isLive()
+        && (upload.written().isAfter(Timestamp.ZERO)
+            || arrived.stream().anyMatch(holder -> !isRecent(holder, clock)));
   }
 
   private boolean awaitsWriter(Open ledger, List<Holder> arrived) {
