@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.QueryString;
@@ -57,18 +60,29 @@ class CoverageIT {
           Map.entry("DELETE_VERSION", "DELETE .*version-id"),
           Map.entry("DELETE_LARGE", "manifest=delete"));
 
-  private Run tour;
+  private final List<Call> calls = new ArrayList<>();
+  private final List<Loop> loops = new ArrayList<>();
 
+  /// On a slow host, a request may get 503. Then a further tour has to show that it is reached.
   @BeforeAll
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void takeTheTour() throws IOException {
-    tour = Run.replay(Files.readAllLines(Path.of("src/test/resources/store/tour.steps")));
-    assertThat(tour.broken()).as(tour::report).isEmpty();
+    for (int tours = 0; tours < 3; tours++) {
+      Run tour = Run.replay(Files.readAllLines(Path.of("src/test/resources/store/tour.steps")));
+      assertThat(tour.broken()).as(tour::report).isEmpty();
+      if (!tour.hasTimedOut()) {
+        calls.addAll(tour.calls());
+        loops.addAll(tour.loops());
+        if (!tour.hasMetServerErrors()) {
+          return;
+        }
+      }
+    }
   }
 
   @Test
   void everyLoopOfAServiceOrJobHasAStep() {
-    assertThat(tour.loops())
-        .as(tour::report)
+    assertThat(loops)
         .isNotEmpty()
         .filteredOn(loop -> Stream.of(Service.values()).noneMatch(service -> service.runs(loop)))
         .extracting(Loop::name)
@@ -99,7 +113,7 @@ class CoverageIT {
   @Test
   void everyChangeOfS3IsAcknowledged() {
     List<S3Operation> reached =
-        tour.calls().stream()
+        calls.stream()
             .filter(call -> call.api() == Call.Api.S3)
             .map(CoverageIT::operation)
             .toList();
@@ -134,7 +148,7 @@ class CoverageIT {
 
   private void assertAcknowledged(Call.Api api, Map<String, String> patterns, String what) {
     assertThat(patterns).containsKey(what);
-    assertThat(tour.calls())
+    assertThat(calls)
         .as(what)
         .anyMatch(
             call ->

@@ -50,7 +50,7 @@ public final class Destination {
             bytes
                 .apply(version.id)
                 .map(read -> Arrays.equals(read, version.content.bytes()))
-                .orElse(true),
+                .orElse(takesRemovals && !isKept(name, version)),
             "a replica has the bytes of its source",
             version.id,
             name);

@@ -80,12 +80,7 @@ public final class Reads {
   public void version(
       String id, byte[] bytes, boolean isTagged, Instant retention, boolean isHeld) {
     List<Version> found = find(id, bytes);
-    Violation.unless(
-        found.stream().anyMatch(one -> one.tagged.may(on -> on == isTagged)),
-        "acknowledged tags hold",
-        id,
-        isTagged,
-        name);
+    tags(id, isTagged);
     Violation.unless(
         found.stream()
             .anyMatch(
@@ -100,6 +95,16 @@ public final class Reads {
     if (found.size() == 1) {
       read(found.getFirst());
     }
+  }
+
+  public void tags(String id, boolean isTagged) {
+    Violation.unless(
+        known.withId(id).stream().anyMatch(one -> one.tagged.may(on -> on == isTagged))
+            || name.mayShow().stream().anyMatch(one -> one.content.isLinked()),
+        "acknowledged tags hold",
+        id,
+        isTagged,
+        name);
   }
 
   /// A GET of a version has found no body.

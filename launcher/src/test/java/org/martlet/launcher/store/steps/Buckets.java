@@ -235,6 +235,7 @@ final class Buckets {
                 element("DaysAfterInitiation", rule.uploadDays()));
     Requests.Change change = stage.requests.of(step, bucket);
     bucket.rule.set(rule, change.attempt);
+    stage.comparison.touch(bucket.names());
     String target = "/" + bucket.name + "?lifecycle";
     change.send(
         actions.isEmpty()

@@ -77,7 +77,9 @@ final class Comparison {
 
   /// Compares the names that the step may have changed, if anything was written.
   void afterStep() {
-    if (!readsRarely && writes != stage.world.network.writes() && !touched.isEmpty()) {
+    if ((!readsRarely || stage.services.isAgeing())
+        && writes != stage.world.network.writes()
+        && !touched.isEmpty()) {
       rigour = Rigour.GLANCE;
       stage.buckets.existing().stream()
           .filter(bucket -> !Collections.disjoint(touched, bucket.names()))
@@ -190,6 +192,7 @@ final class Comparison {
             got -> {
               String id = reads.current(got.versionId().orElse(Version.NULL), got.body(), asked);
               if (isS3) {
+                reads.tags(id, got.header("x-amz-tagging-count").isPresent());
                 seen.put(name, new Seen(got.body().length, got.header("etag").orElseThrow()));
               }
               return id;
@@ -246,6 +249,7 @@ final class Comparison {
       return Optional.empty();
     }
     Answer answer = site.client().send(proxies.get(turn % proxies.size()), call);
+    stage.services.license();
     if (answer.isFailure() && rigour.compareTo(Rigour.READABLE) >= 0) {
       answer = stage.requests.insist(site, call);
     }

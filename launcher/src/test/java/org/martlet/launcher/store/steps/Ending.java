@@ -38,6 +38,7 @@ record Ending(Stage stage) {
     stage.writes.endAll();
     stage.site.machines.forEach(machine -> machine.skew(Duration.ZERO));
     stage.health.repair(step);
+    stage.requests.calm();
     stage.imports.finish();
     stage.mirror.finish();
   }

@@ -103,6 +103,11 @@ final class Faults {
     stop(machine);
     machine.replace(disk);
     machine.start();
+    if (step.flag(Feature.CUTS, 7, "then-cut")) {
+      heal(step);
+      stage.world.network.cut(step.oneOf("other", stage.site.machines).host);
+      stage.comparison.read(step);
+    }
   }
 
   /// Flips a bit in one of the last bodies of a disk.

@@ -107,7 +107,14 @@ final class Generator {
   private Action besideTrap() {
     if (rival == null || (!isSteady && dice.random().nextInt(6) == 0)) {
 
-      rival = any(urn.stream().filter(action -> action.role == Action.Role.CHANGE).toList());
+      rival =
+          any(
+              urn.stream()
+                  .filter(
+                      action ->
+                          action.role == Action.Role.CHANGE
+                              || (action == Action.PUT && dice.random().nextInt(3) == 0))
+                  .toList());
       isSteady = rival == Action.RENAME && dice.random().nextInt(4) > 0;
       return rival;
     }

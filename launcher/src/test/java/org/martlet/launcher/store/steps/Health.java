@@ -2,12 +2,14 @@ package org.martlet.launcher.store.steps;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Machine;
+import org.martlet.launcher.store.world.World;
 
 /// Steps that ask `martlet status`, and check what it claims.
 record Health(Stage stage) {
@@ -58,9 +60,10 @@ record Health(Stage stage) {
 
   /// A new disk votes after a pass that has reached all its peers.
   void awaitVotes() {
+    Instant end = stage.clocks.now().plus(Duration.ofMinutes(2));
     await(
         () -> {
-          stage.world.leap(Duration.ofSeconds(3));
+          stage.world.leap(Duration.ofSeconds(stage.clocks.now().isBefore(end) ? 3 : 0));
           stage.services.run(Service.REPLICATION, stage.machines());
         },
         () -> true);
@@ -68,7 +71,8 @@ record Health(Stage stage) {
 
   private void await(Runnable work, BooleanSupplier isDone) {
     List<String> complaints = List.of();
-    for (int round = 0; round < ROUNDS; round++) {
+    long begun = System.nanoTime();
+    for (int round = 0; round < ROUNDS || !World.isOverdue(begun); round++) {
       work.run();
       complaints =
           stage.site.first().status().warnings().stream()

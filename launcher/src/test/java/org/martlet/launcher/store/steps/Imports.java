@@ -25,6 +25,7 @@ final class Imports {
 
   private final Stage stage;
   private Phase phase = Phase.AT_SOURCE;
+  private boolean mayHaveEnded;
   private String findings = "";
 
   Imports(Stage stage) {
@@ -72,6 +73,11 @@ final class Imports {
         bucket.importMayEnd();
         Answer answer =
             stage.requests.ask(stage.site, Call.admin("POST", PATH + "/finish").document("{}"));
+        Violation.unless(
+            answer.isSuccess() || answer.isFailure() || mayHaveEnded,
+            "a verified import can end",
+            answer);
+        mayHaveEnded = true;
         phase = answer.isFailure() ? phase : Phase.ENDED;
       }
       default -> Skipped.unless(false);

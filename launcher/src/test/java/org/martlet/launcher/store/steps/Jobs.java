@@ -82,7 +82,13 @@ final class Jobs {
   }
 
   void restore(Step step) {
-    Bucket bucket = stage.buckets.bucket(step);
+    Bucket bucket =
+        stage.buckets.open(
+            step,
+            step.draw(
+                "bucket",
+                Buckets.PLAIN,
+                marks.keySet().stream().map(one -> one.name).sorted().toList()));
     Skipped.unless(
         marks.containsKey(bucket)
             && !restores.containsKey(bucket)

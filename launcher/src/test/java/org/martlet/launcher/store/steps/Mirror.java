@@ -97,8 +97,9 @@ final class Mirror {
           ids,
           id ->
               Optional.of(
-                      stage.requests.ask(there, Call.s3("GET", name.path() + "?versionId=" + id)))
-                  .filter(got -> !got.isFailure() && got.status() != 404)
+                      stage.requests.insist(
+                          there, Call.s3("GET", name.path() + "?versionId=" + id)))
+                  .filter(Answer::isSuccess)
                   .map(Answer::body),
           isComplete);
     }

@@ -135,6 +135,7 @@ final class Requests {
   final Multiset<Attempt.Outcome> outcomes = EnumMultiset.create(Attempt.Outcome.class);
   private final Stage stage;
   private Change parked;
+  private boolean isCalm;
 
   Requests(Stage stage) {
     this.stage = stage;
@@ -145,6 +146,11 @@ final class Requests {
     return answer.isSuccess() && INNER_ERROR.matcher(answer.text()).find()
         ? answer.withStatus(503)
         : answer;
+  }
+
+  /// No fault follows, so no server error ends a step any more.
+  void calm() {
+    isCalm = true;
   }
 
   /// A change of some names of one site.
@@ -198,7 +204,7 @@ final class Requests {
 
   /// The same for one without which the step cannot go on.
   Answer need(Site site, Call call) {
-    Answer answer = ask(site, call);
+    Answer answer = isCalm ? insist(site, call) : ask(site, call);
     Skipped.unless(!answer.isFailure());
     Violation.unless(answer.isSuccess(), "a right request is not refused", call, answer);
     return answer;
@@ -207,8 +213,9 @@ final class Requests {
   /// The same while nothing is broken. It is repeated after a 503, as clients do.
   Answer insist(Site site, Call call) {
     Answer answer = ask(site, call);
-    for (int attempt = 0; answer.isFailure() && attempt < 5; attempt++) {
-      stage.world.leap(Duration.ofMinutes(1));
+    for (long begun = System.nanoTime(); answer.isFailure() && !World.isOverdue(begun); ) {
+      stage.world.leap(Duration.ofSeconds(10));
+      stage.world.awaitIdle();
       answer = ask(site, call);
     }
     Violation.unless(

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Call;
@@ -31,6 +32,16 @@ public final class Run {
         lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).iterator();
     return new Run()
         .play(any -> rest.hasNext() ? Optional.of(Step.parse(rest.next())) : Optional.empty());
+  }
+
+  /// Plays a run again if it has timed out. A slow host does not stop twice at the same step.
+  public static Run patiently(Supplier<Run> play) {
+    Run first = play.get();
+    Run last = first.hasTimedOut() ? play.get() : first;
+    if (last.hasTimedOut() && last.script.equals(first.script)) {
+      last.failure = new Violation("every step ends", last.failure.getMessage());
+    }
+    return last;
   }
 
   public static Run of(long seed, int steps) {
@@ -107,6 +118,11 @@ public final class Run {
 
   public int acknowledged() {
     return stage == null ? 0 : stage.requests.outcomes.count(Attempt.Outcome.ACKNOWLEDGED);
+  }
+
+  public boolean hasMetServerErrors() {
+    return acknowledged() < changes()
+        || stage.sites().stream().anyMatch(site -> site.client().hasFailed());
   }
 
   /// The changes that the first site has acknowledged.

@@ -59,12 +59,17 @@ final class Services {
                     "fail",
                     "lose")
                 .map(
-                    kind ->
-                        new Trap(
-                            Step.constant(Trap.Kind.class, kind),
-                            sender,
-                            host,
-                            step.number("after", 0, 1, 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20)));
+                    kind -> {
+                      boolean fromWrite =
+                          sender != Trap.Sender.COMMAND
+                              && step.flag(Feature.TRAPS, 5, "from-write");
+                      int free =
+                          fromWrite
+                              ? step.number("after", 0, 0, 1, 2, 3, 4, 6, 9)
+                              : step.number("after", 0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20);
+                      return new Trap(
+                          Step.constant(Trap.Kind.class, kind), sender, host, free, fromWrite);
+                    });
     trap.ifPresent(stage.world.network::set);
     return trap.isPresent();
   }
@@ -110,6 +115,7 @@ final class Services {
   void run(Service service, List<Machine> machines) {
     List<Loop> loops = service.on(machines);
     if (service.ages()) {
+      stage.world.await(service, () -> loops.stream().allMatch(Loop::hasBegun));
       faultsBefore = ageing.isEmpty() ? stage.world.network.faults() : faultsBefore;
       ageing.addAll(loops);
     }
@@ -132,6 +138,10 @@ final class Services {
             loops.stream().noneMatch(Loop::isBusy)
                 || stage.clocks.now().isAfter(end)
                 || System.nanoTime() - realEnd > 0);
+  }
+
+  boolean isAgeing() {
+    return !ageing.isEmpty();
   }
 
   /// Tells the model if a service that removes objects is under way, or has just been.

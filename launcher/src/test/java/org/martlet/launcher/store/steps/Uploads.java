@@ -34,6 +34,9 @@ final class Uploads {
   void whole(Step step) {
     Name name = stage.buckets.fresh(step);
     open.remove(name);
+    if (step.flag(Feature.MULTIPART, 2, "twice")) {
+      part(step, name);
+    }
     part(step, name);
     complete(step, name);
   }

@@ -21,6 +21,7 @@ public final class Client {
   private final World world;
   private final S3Signer signer;
   private final String token;
+  private volatile boolean hasFailed;
 
   Client(World world, Machine at, String login, String password, KeyPair key) {
     this.world = world;
@@ -48,6 +49,9 @@ public final class Client {
         answer -> {
           world.log.note(
               "  " + at.host + " " + call.method() + " " + call.target() + ": " + answer);
+          if (answer.isFailure()) {
+            hasFailed = true;
+          }
           if (answer.isSuccess() && !call.method().equals("GET")) {
             acknowledged.add(call.body(new byte[0]));
           }
@@ -78,5 +82,9 @@ public final class Client {
         yield new Call(call.api(), call.method(), call.target(), all, call.body());
       }
     };
+  }
+
+  public boolean hasFailed() {
+    return hasFailed;
   }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.martlet.control.log.Logging;
 import org.martlet.control.log.ProcessLog;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +94,7 @@ public final class Logbook extends AppenderBase<ILoggingEvent> implements AutoCl
   @Override
   public void close() {
     ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).detachAppender(this);
+    Logging.quiet();
   }
 
   public synchronized long count() {

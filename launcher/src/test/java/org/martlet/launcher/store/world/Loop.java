@@ -46,4 +46,8 @@ public final class Loop implements LoopTimer {
   public synchronized boolean isBusy() {
     return thread != null && thread.isAlive() && (isWanted || !rests);
   }
+
+  public synchronized boolean hasBegun() {
+    return thread != null;
+  }
 }

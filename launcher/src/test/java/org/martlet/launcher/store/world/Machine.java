@@ -71,7 +71,7 @@ public final class Machine {
 
   /// They lie below those that the system gives out.
   private Ports freePorts() throws IOException {
-    while (true) {
+    for (int attempt = 0; ; attempt++) {
       int first = 27_000 + NEXT_PORTS.getAndIncrement() % 500 * PORTS;
       try {
         for (int port = first; port < first + PORTS; port++) {
@@ -79,7 +79,9 @@ public final class Machine {
         }
         return new Ports(first + 4, first + 5, first);
       } catch (BindException taken) {
-        world.log.note("a port from " + first + " on is taken");
+        if (attempt == 500) {
+          throw taken;
+        }
       }
     }
   }

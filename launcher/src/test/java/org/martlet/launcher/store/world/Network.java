@@ -96,6 +96,10 @@ public final class Network {
         && System.nanoTime() - lastActive >= time.toNanos();
   }
 
+  static boolean isRead(Request request) {
+    return request.method().equals("GET") || request.method().equals("HEAD");
+  }
+
   HttpClient from(String host, HttpClient real) {
     return new HttpClient() {
       @Override
@@ -181,7 +185,7 @@ public final class Network {
       }
       lastActive = System.nanoTime();
       running.add(this);
-      if (!isRead() && !ROUTINE.matcher(request.target()).find()) {
+      if (!isRead(request) && !ROUTINE.matcher(request.target()).find()) {
         writes.incrementAndGet();
       }
       HttpClient.Call call = real.get();
@@ -194,7 +198,9 @@ public final class Network {
       call.response()
           .whenComplete(
               (answer, fault) -> {
-                if (fault == null ? answer.status() >= 500 || answer.status() == 401 : !isRead()) {
+                if (fault == null
+                    ? answer.status() >= 500 || answer.status() == 401
+                    : !isRead(request)) {
                   faults.incrementAndGet();
                 }
                 LOG.debug(
@@ -213,10 +219,6 @@ public final class Network {
                     });
                 running.remove(this);
               });
-    }
-
-    private boolean isRead() {
-      return request.method().equals("GET") || request.method().equals("HEAD");
     }
 
     private static <T> boolean pass(CompletableFuture<T> future, T result, Throwable fault) {

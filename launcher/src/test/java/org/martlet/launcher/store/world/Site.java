@@ -41,7 +41,7 @@ public final class Site {
   public Site(World world, int number, Shape shape) throws IOException {
     this.world = world;
     this.shape = shape;
-    this.subnet = "127.0." + (10 + number) + ".";
+    this.subnet = "127.%d.%d.".formatted(100 + ProcessHandle.current().pid() % 100, number);
     this.clusterFile = newClusterFile();
     Machine first = prepare();
     Setup.found(first.home, first.addresses(), Optional.empty(), first.disks);

@@ -38,11 +38,14 @@ public final class Trap {
   private final String host;
   private final Deque<Runnable> held = new ArrayDeque<>();
   private long free;
+  private boolean awaitsWrite;
   private long lastActive;
   private String transaction;
 
   /// @param free how many requests pass
-  public Trap(Kind kind, Sender sender, String host, int free) {
+  /// @param countsFromWrite whether those before the first that is no GET or HEAD pass, too
+  public Trap(Kind kind, Sender sender, String host, int free, boolean countsFromWrite) {
+    this.awaitsWrite = countsFromWrite;
     this.kind = kind;
     this.sender = sender;
     this.host = host;
@@ -54,7 +57,8 @@ public final class Trap {
       return false;
     }
     lastActive = System.nanoTime();
-    return free-- <= 0;
+    awaitsWrite &= Network.isRead(request);
+    return !awaitsWrite && free-- <= 0;
   }
 
   private boolean isOfSender(Request request) {

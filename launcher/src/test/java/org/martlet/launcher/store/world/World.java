@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,10 +67,14 @@ public final class World implements AutoCloseable {
   public void await(Object what, BooleanSupplier isDone) {
     long begun = System.nanoTime();
     long skipped = begun;
+    // A request must not outlive its signature while a job beside it keeps sleeping.
+    Instant lastSkip = time.instant().plus(Duration.ofMinutes(2));
     while (!isDone.getAsBoolean()) {
       long now = System.nanoTime();
       checkPatience(what, begun);
-      if (now - skipped > IDLE.toNanos() && network.isQuietFor(IDLE)) {
+      if (now - skipped > IDLE.toNanos()
+          && network.isQuietFor(IDLE)
+          && time.instant().isBefore(lastSkip)) {
         time.skipSleep();
         skipped = now;
       }
@@ -79,9 +84,14 @@ public final class World implements AutoCloseable {
 
   /// @param begun by [System#nanoTime]
   public static void checkPatience(Object what, long begun) {
-    if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+    if (System.nanoTime() - begun > PATIENCE.toNanos() || Thread.currentThread().isInterrupted()) {
       throw new TimedOut(what + " did not end within " + PATIENCE);
     }
+  }
+
+  /// Whether so much real time has passed that a slow host no longer explains a failure.
+  public static boolean isOverdue(long begun) {
+    return System.nanoTime() - begun > PATIENCE.toNanos() / 4;
   }
 
   /// Waits for some work, but only until the work is stuck in the trap.
