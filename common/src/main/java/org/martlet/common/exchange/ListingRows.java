@@ -31,19 +31,18 @@ public interface ListingRows {
   /// @param put the latest PUT or POST
   /// @param forgotten the latest clock of a container's rows that were reclaimed
   record Past(Timestamp created, Timestamp put, Timestamp forgotten) {
-    private static final String FORGOTTEN = "X-Backend-Forgotten-Timestamp";
 
     static Past of(Headers headers) {
       return new Past(
           Timestamp.parse(headers.getOr(BackendHeaders.STORED_TIMESTAMP, "0")),
           Timestamp.parse(headers.getOr(BackendHeaders.PUT_TIMESTAMP, "0")),
-          Timestamp.parse(headers.getOr(FORGOTTEN, "0")));
+          Timestamp.parse(headers.getOr(BackendHeaders.FORGOTTEN, "0")));
     }
 
     public void write(Headers headers) {
       headers.set(BackendHeaders.STORED_TIMESTAMP, created.internal());
       headers.set(BackendHeaders.PUT_TIMESTAMP, put.internal());
-      headers.set(FORGOTTEN, forgotten.internal());
+      headers.set(BackendHeaders.FORGOTTEN, forgotten.internal());
     }
   }
 

@@ -240,6 +240,9 @@ public final class BackendHeaders {
   /// With [#JUDGED]: for each server, the [ServerTime] from which it refuses the removal.
   public static final String DEADLINES = "X-Backend-Deadlines";
 
+  /// The latest clock of the rows that a listing has reclaimed.
+  public static final String FORGOTTEN = "X-Backend-Forgotten-Timestamp";
+
   /// `true` on a PUT without a body: [#OBJECT_VERSION] becomes the current version.
   public static final String MAKE_CURRENT = "X-Backend-Make-Current";
 
