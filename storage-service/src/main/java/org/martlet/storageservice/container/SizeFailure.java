@@ -1,6 +1,5 @@
 package org.martlet.storageservice.container;
 
-import org.jspecify.annotations.Nullable;
 
 /// A body that is larger than an object may be.
 public final class SizeFailure extends Failure {
@@ -10,7 +9,13 @@ public final class SizeFailure extends Failure {
   private final long limit;
 
   /// @param size in bytes; of a body without a length, as far as it was read
-  public SizeFailure(@Nullable String text, long size, long limit) {
+  public SizeFailure(long size, long limit) {
+    super(Plain.TOO_LARGE);
+    this.size = size;
+    this.limit = limit;
+  }
+
+  public SizeFailure(String text, long size, long limit) {
     super(Kind.TOO_LARGE, text);
     this.size = size;
     this.limit = limit;

@@ -220,7 +220,7 @@ public final class Mirrors {
     try {
       return MirrorSettings.order(mirror);
     } catch (IllegalArgumentException tooLong) {
-      throw new Failure(Failure.Kind.INVALID, tooLong.getMessage());
+      throw new Failure(Failure.Kind.INVALID, String.valueOf(tooLong.getMessage()));
     }
   }
 

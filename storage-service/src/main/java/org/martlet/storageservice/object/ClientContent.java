@@ -41,7 +41,7 @@ final class ClientContent implements Content, AutoCloseable {
   public Optional<byte[]> whole(ByteSize enough) throws InterruptedException {
     BodyPrefix prefix = BodyPrefix.read(source, length, enough);
     if (prefix.bytes().length > intake.maxSize().bytes()) {
-      throw new SizeFailure(null, prefix.bytes().length, intake.maxSize().bytes());
+      throw new SizeFailure(prefix.bytes().length, intake.maxSize().bytes());
     }
     if (prefix.isWhole()) {
       etag = Md5.hex(prefix.bytes());
@@ -61,7 +61,7 @@ final class ClientContent implements Content, AutoCloseable {
     try {
       received += chunk.size();
       if (received > intake.maxSize().bytes()) {
-        throw new SizeFailure(null, received, intake.maxSize().bytes());
+        throw new SizeFailure(received, intake.maxSize().bytes());
       }
       md5().update(chunk.bytes());
       return chunk.retain();

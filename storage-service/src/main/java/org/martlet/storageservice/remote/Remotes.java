@@ -100,7 +100,7 @@ public final class Remotes {
     try {
       access.check();
     } catch (IllegalArgumentException e) {
-      throw new Failure(Failure.Kind.INVALID, e.getMessage());
+      throw new Failure(Failure.Kind.INVALID, String.valueOf(e.getMessage()));
     }
     Optional<byte[]> content = objects.read(checked(name));
     Optional<StoredRemote> old = content.flatMap(StoredRemote::read);

@@ -1,5 +1,7 @@
 package org.martlet.storageservice.sync;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -70,7 +72,10 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
       boolean lasts =
           locked.reason() == KeyFailure.Reason.NOT_CONFIGURED
               && object.encryption() instanceof Encryption.ServerKey;
-      throw lasts ? new Failure(Failure.Kind.INVALID, locked.text()) : locked;
+      throw lasts
+          ? new Failure(
+              Failure.Kind.INVALID, requireNonNullElse(locked.text(), "The version is locked."))
+          : locked;
     }
   }
 
