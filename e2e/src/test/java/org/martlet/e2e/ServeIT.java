@@ -118,7 +118,7 @@ class ServeIT {
       // Commands find the home by a disk, and speak TLS.
       assertThat(run("device-info", disk).output()).contains("its server at " + ADDRESS);
       assertThat(run("segments", "--home", disk, "/AUTH_main/photos").output())
-          .contains("/d1: it answered 507");
+          .contains("/d1: /AUTH_main/photos: the response is 507");
       assertThat(third.stop()).as(third.output()).isZero();
     }
     assertThat(run("object-server", "rebuild-index", disk).output())
