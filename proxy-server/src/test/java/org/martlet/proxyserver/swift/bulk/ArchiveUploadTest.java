@@ -60,7 +60,7 @@ class ArchiveUploadTest {
     asked.add(line);
     int status = statuses.getOrDefault(line, request.method().equals("HEAD") ? 404 : 201);
     if (status / 100 != 2) {
-      throw new ApiException(status);
+      throw new ApiException(status, new Exception("as the test asks"));
     }
     if (request.method().equals("PUT")) {
       byte[] body = new BlockingBody(request.body()).readAll(10 << 20);

@@ -52,7 +52,7 @@ class BulkDeleteTest {
       throw new IllegalStateException("a test says this, with a stack trace");
     }
     if (status / 100 != 2) {
-      throw new ApiException(status);
+      throw new ApiException(status, new Exception("as the test asks"));
     }
     return Response.empty(status);
   }

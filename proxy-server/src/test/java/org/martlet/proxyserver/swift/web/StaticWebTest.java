@@ -52,7 +52,7 @@ class StaticWebTest {
   private Response behind(RequestContext request) {
     String target = request.target();
     if (refused.containsKey(target)) {
-      throw new ApiException(refused.get(target));
+      throw new ApiException(refused.get(target), new Exception("as the test asks"));
     }
     String body = there.get(target);
     if (body == null) {
