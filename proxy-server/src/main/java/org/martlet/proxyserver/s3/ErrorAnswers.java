@@ -127,12 +127,13 @@ final class ErrorAnswers {
 
   /// Translates the reason why the client's body broke off.
   static S3Exception of(HttpFault.Kind fault) {
-    return switch (fault) {
-      case TIMEOUT -> new S3Exception(ErrorCode.REQUEST_TIMEOUT);
-      case TOO_LARGE -> new S3Exception(ErrorCode.ENTITY_TOO_LARGE);
-      case PROTOCOL, CLOSED, CONNECT, ABORTED -> new S3Exception(ErrorCode.INCOMPLETE_BODY);
-      case EXHAUSTED ->
-          new S3Exception(ErrorCode.SLOW_DOWN, "There is too little memory for the body now.");
-    };
+    return new S3Exception(
+        switch (fault) {
+          case TIMEOUT -> ErrorCode.REQUEST_TIMEOUT;
+          case TOO_LARGE -> ErrorCode.ENTITY_TOO_LARGE;
+          case PROTOCOL, CLOSED, CONNECT, ABORTED -> ErrorCode.INCOMPLETE_BODY;
+          case EXHAUSTED -> ErrorCode.SLOW_DOWN;
+        },
+        new HttpFault(fault, "the client's body cannot be read: " + fault));
   }
 }
