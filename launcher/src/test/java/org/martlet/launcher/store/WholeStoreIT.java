@@ -33,7 +33,7 @@ class WholeStoreIT {
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void seedsKeepThePromises() {
-    long[] seeds = Seeds.from(10, 5, 30);
+    long[] seeds = Seeds.from(11, 3, 30);
     long acknowledged = 0;
     int ended = 0;
     for (long seed : seeds) {
