@@ -1,6 +1,5 @@
 package org.martlet.storageservice.container;
 
-
 /// A body that is larger than an object may be.
 public final class SizeFailure extends Failure {
   private static final long serialVersionUID = 1;
