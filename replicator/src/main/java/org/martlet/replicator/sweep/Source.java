@@ -39,7 +39,7 @@ interface Source {
   /// Learns which suspects of a page a record names.
   default void named(List<Suspect> suspects) throws ReplicaFault {}
 
-  /// Those that stay for now, of suspects that were denied twice and whose end nobody has seen.
+  /// Those that stay for now, of suspects that were denied and whose end nobody has seen.
   default Set<Suspect> spared(List<Suspect> absent) throws ReplicaFault {
     return Set.of();
   }

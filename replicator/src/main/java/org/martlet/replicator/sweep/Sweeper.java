@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,14 +196,21 @@ public final class Sweeper {
   }
 
   private void remember(Cursor cursor, Page page, Function<Suspect, Finding> found, long now) {
-    List<Finding> findings = page.suspects().stream().map(found).toList();
+
     List<Suspect> named =
         page.suspects().stream().filter(each -> found.apply(each) == Finding.Kept.NAMED).toList();
-    int doubts = (int) findings.stream().filter(Finding::isUndecided).count();
+    int doubts = (int) page.suspects().stream().map(found).filter(Finding::isUndecided).count();
     cursor.read(page, named.size() + doubts, now);
     cursor.leftOpen(page.bookmark(), doubts);
+    Set<Suspect> spared = new HashSet<>();
+    if (!attempt(cursor, () -> spared.addAll(cursor.source().spared(absent(page, found))))) {
+      spared.addAll(page.suspects());
+      cursor.source().leftOpen(page.bookmark());
+    }
     long[] denials =
-        findings.stream()
+        page.suspects().stream()
+            .filter(each -> !spared.contains(each))
+            .map(found)
             .filter(Finding.Denied.class::isInstance)
             .map(Finding.Denied.class::cast)
             .mapToLong(Finding.Denied::fingerprint)
@@ -216,6 +224,13 @@ public final class Sweeper {
     if (!named.isEmpty()) {
       attempt(cursor, () -> cursor.source().named(named));
     }
+  }
+
+  /// The suspects that all deny, and whose end nobody has seen.
+  private static List<Suspect> absent(Page page, Function<Suspect, Finding> found) {
+    return page.suspects().stream()
+        .filter(each -> found.apply(each) instanceof Finding.Denied how && !how.wasReplaced())
+        .toList();
   }
 
   private void secondRound() {
@@ -242,20 +257,14 @@ public final class Sweeper {
       Function<Suspect, Finding> found,
       BooleanSupplier isValid)
       throws ReplicaFault {
-    List<Suspect> denied =
+    List<Suspect> garbage =
         suspects.stream().filter(each -> due.isConfirmedBy(found.apply(each))).toList();
-    List<Suspect> absent =
-        denied.stream()
-            .filter(each -> found.apply(each) instanceof Finding.Denied how && !how.wasReplaced())
-            .toList();
-    Set<Suspect> spared = due.cursor().source().spared(absent);
-    List<Suspect> garbage = denied.stream().filter(each -> !spared.contains(each)).toList();
     int gone =
         garbage.isEmpty() || !isValid.getAsBoolean()
             ? 0
             : due.cursor().source().remove(garbage, isValid);
     removed += gone;
-    int decided = gone + spared.size();
+
     // What others have removed meanwhile is not on the page any more.
     long stillSuspect =
         suspects.stream()
@@ -265,7 +274,7 @@ public final class Sweeper {
     due.cursor()
         .leftOpen(
             due.page(),
-            Math.clamp(stillSuspect - decided, 0, Math.max(0, due.denials().length - decided)));
+            Math.clamp(stillSuspect - gone, 0, Math.max(0, due.denials().length - gone)));
   }
 
   private void attempt(Waiting due, LocalWork work) {

@@ -48,6 +48,15 @@ class SparedFragmentsTest extends SweepCase {
   }
 
   @Test
+  void theyDoNotCountAsWorkWhileTheyWait() {
+    withoutNote();
+    for (int seconds = 0; seconds < 3 * HOUR; seconds += MINUTE / 2) {
+      assertThat(after(MINUTE / 2)).isEqualTo(3);
+      assertThat(sweeper.figures().left()).as("after %d s", seconds).isZero();
+    }
+  }
+
+  @Test
   void aRecordThatShowsInBetweenBeginsTheWeekAnew() {
     BodyName body = withoutNote();
     after(HOUR);
