@@ -119,6 +119,25 @@ public final class Name {
         (one, its) -> one.expiry.set(new Version.Expiry(at, isEnabled || !one.isNull()), its));
   }
 
+  /// A change of the current version was acknowledged, and no step came in between. So no deletion
+  /// that a service has begun before takes that version.
+  public void secured() {
+    List<Version> bodies = mayShow();
+    if (bodies.size() == 1
+        && !bodies.getFirst().content.isLinked()
+        && bodies.getFirst().promotions.isEmpty()) {
+      versions.removeIf(one -> one.hides == bodies.getFirst());
+    }
+  }
+
+  /// All replicas become equal before the next read, which then tells what the services have done.
+  public void converges() {
+    for (Version version : versions) {
+      version.written = version.written.converged();
+      version.removable = version.removable.converged();
+    }
+  }
+
   /// The bodies that may be current.
   public List<Version> mayShow() {
     return known.mayBeCurrent().stream().filter(Version::hasBody).toList();

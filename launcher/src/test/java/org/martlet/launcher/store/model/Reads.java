@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,9 @@ public final class Reads {
   ///
   /// @param size -1 for a delete marker
   public record Row(String id, int size) {}
+
+  /// What clients can change in place.
+  public record Labels(boolean isTagged, String note) {}
 
   private final Name name;
   private final Knowledge known;
@@ -62,6 +66,22 @@ public final class Reads {
     }
   }
 
+  /// A GET begins that other requests may overlap.
+  ///
+  /// @return takes its body
+  public Consumer<byte[]> begin() {
+    List<Version> gone = name.versions.stream().filter(known::mustBeGone).toList();
+    return bytes ->
+        Violation.unless(
+            name.versions.stream()
+                .filter(one -> one.hasBody() && !gone.contains(one))
+                .anyMatch(
+                    one -> one.content.isLinked() || Arrays.equals(bytes, one.content.bytes())),
+            "a read returns the bytes that were written",
+            bytes.length,
+            name);
+  }
+
   /// A GET of the name has returned 404.
   public void absent() {
     Violation.unless(name.mayBeAbsent(), "an acknowledged object is there", name);
@@ -77,10 +97,9 @@ public final class Reads {
   /// A GET of a version has returned a body.
   ///
   /// @param retention [Instant#MIN] for none
-  public void version(
-      String id, byte[] bytes, boolean isTagged, Instant retention, boolean isHeld) {
+  public void version(String id, byte[] bytes, Labels labels, Instant retention, boolean isHeld) {
     List<Version> found = find(id, bytes);
-    tags(id, isTagged);
+    labels(id, labels);
     Violation.unless(
         found.stream()
             .anyMatch(
@@ -97,13 +116,17 @@ public final class Reads {
     }
   }
 
-  public void tags(String id, boolean isTagged) {
+  public void labels(String id, Labels labels) {
     Violation.unless(
-        known.withId(id).stream().anyMatch(one -> one.tagged.may(on -> on == isTagged))
+        known.withId(id).stream()
+                .anyMatch(
+                    one ->
+                        one.tagged.may(on -> on == labels.isTagged)
+                            && one.note.may(labels.note::equals))
             || name.mayShow().stream().anyMatch(one -> one.content.isLinked()),
-        "acknowledged tags hold",
+        "acknowledged tags and metadata hold",
         id,
-        isTagged,
+        labels,
         name);
   }
 
@@ -194,7 +217,13 @@ public final class Reads {
             origins.getFirst().content,
             id,
             span,
-            new Version.Traits(expiries, Set.of(false, true), Set.of(Instant.MIN)));
+            new Version.Traits(
+                expiries,
+                Set.of(false, true),
+                Set.of(Instant.MIN),
+                origins.stream()
+                    .flatMap(one -> one.note.possible().stream())
+                    .collect(Collectors.toSet())));
     for (Version origin : origins) {
       any.removable = any.removable.or(origin.removable);
       any.removals.addAll(origin.removals.stream().map(one -> one.sureIf(false)).toList());

@@ -22,9 +22,10 @@ public final class Version {
   }
 
   /// The values with which a version may begin.
-  public record Traits(Set<Instant> expiry, Set<Boolean> tagged, Set<Instant> retention) {
+  public record Traits(
+      Set<Instant> expiry, Set<Boolean> tagged, Set<Instant> retention, Set<String> note) {
     public static final Traits NONE =
-        new Traits(Set.of(Instant.MAX), Set.of(false), Set.of(Instant.MIN));
+        new Traits(Set.of(Instant.MAX), Set.of(false), Set.of(Instant.MIN), Set.of(""));
   }
 
   /// Whether a service may have made a change.
@@ -34,6 +35,10 @@ public final class Version {
     UNTIL_READ,
     /// Like a client's write that has failed, it may still show.
     FOR_GOOD;
+
+    Licence converged() {
+      return this == FOR_GOOD ? UNTIL_READ : this;
+    }
 
     Licence or(Licence other) {
       return compareTo(other) > 0 ? this : other;
@@ -47,6 +52,9 @@ public final class Version {
   public final Register<Boolean> tagged;
   public final Register<Instant> retention;
   public final Register<Boolean> held = new Register<>(Set.of(false));
+
+  /// A field of the user's metadata; empty for none.
+  public final Register<String> note;
 
   final Attempt write;
   final List<Attempt> promotions = new ArrayList<>();
@@ -85,6 +93,7 @@ public final class Version {
     this.since = write.from;
     this.expiry =
         new Register<>(traits.expiry.stream().map(at -> new Expiry(at, !NULL.equals(id))).toList());
+    this.note = new Register<>(traits.note);
     this.tagged = new Register<>(traits.tagged);
     this.retention = new Register<>(traits.retention);
   }
@@ -94,7 +103,8 @@ public final class Version {
     return new Traits(
         expiry.possible().stream().map(Expiry::at).collect(Collectors.toSet()),
         tagged.possible(),
-        retention.possible());
+        retention.possible(),
+        note.possible());
   }
 
   public boolean hasBody() {

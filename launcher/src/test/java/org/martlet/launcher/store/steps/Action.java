@@ -8,7 +8,7 @@ enum Action {
   PUT(Role.WRITE, Feature.ALWAYS, 14, stage -> stage.writes::put),
   DELETE(Role.CHANGE, Feature.ALWAYS, 5, stage -> stage.writes::delete),
   COPY(Role.CHANGE, Feature.COPIES, 4, stage -> stage.copies::copy),
-  RENAME(Role.CHANGE, Feature.COPIES, 22, stage -> stage.copies::rename),
+  RENAME(Role.CHANGE, Feature.COPIES, 12, stage -> stage.copies::rename),
   PUT_LINKED(Role.WRITE, Feature.SEGMENTS, 8, stage -> stage.writes::putLinked),
   BEGIN_PUT(Role.CHANGE, Feature.SLOW_UPLOADS, 8, stage -> stage.writes::beginPut),
   END_PUT(Role.OTHER, Feature.SLOW_UPLOADS, 5, stage -> stage.writes::endPut),
@@ -33,7 +33,7 @@ enum Action {
   IMPORT(Role.WORK, Feature.IMPORT, 7, stage -> stage.imports::advance),
   MIRROR(Role.WORK, Feature.MIRROR, 6, stage -> stage.mirror::check),
   RUN(Role.WORK, Feature.ALWAYS, 22, stage -> stage.services::run),
-  SCAN_PARTS(Role.WORK, Feature.MULTIPART, 14, stage -> stage.services::scanParts),
+  SCAN_PARTS(Role.WORK, Feature.MULTIPART, 8, stage -> stage.services::scanParts),
   SCAN_SEGMENTS(Role.WORK, Feature.SEGMENTS, 3, stage -> stage.services::scanSegments),
   /// It is drawn only while the trap holds something.
   GO_ON(Role.OTHER, Feature.TRAPS, 0, stage -> stage.services::goOn),
@@ -50,6 +50,7 @@ enum Action {
   SKEW(Role.FAULT, Feature.SKEW, 3, stage -> stage.faults::skew),
   CHANGE_RING(Role.FAULT, Feature.RINGS, 3, stage -> stage.faults::changeRing),
   STATUS(Role.OTHER, Feature.ALWAYS, 1, stage -> stage.health::status),
+  DOWNLOAD(Role.WORK, Feature.TRAPS, 3, stage -> stage.comparison::download),
   READ(Role.OTHER, Feature.ALWAYS, 3, stage -> stage.comparison::read),
   /// These two end every seed.
   AGE(Role.OTHER, Feature.ALWAYS, 0, stage -> stage.ending::age),

@@ -3,15 +3,12 @@ package org.martlet.launcher.store.steps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Name;
@@ -23,6 +20,7 @@ import org.martlet.launcher.store.world.Site;
 /// The buckets, which are created when a step first names them, and their settings.
 final class Buckets {
   static final String PLAIN = "plain";
+  static final String SPARE = "spare";
   static final String KEPT = "kept";
 
   /// With Object Lock, and a default retention.
@@ -42,20 +40,16 @@ final class Buckets {
 
   private final Stage stage;
   private final List<String> used = new ArrayList<>();
-  private final List<String> keys;
+
   private final Map<String, Bucket> all = new TreeMap<>();
   private final Set<Bucket> ready = new HashSet<>();
 
   /// Those whose deletion has failed. Their next step repeats it.
   private final Set<Bucket> doubtful = new HashSet<>();
 
-  private String last = "";
-
   Buckets(Stage stage, Step first) {
     this.stage = stage;
-    this.keys =
-        List.of("a", "b", "c", "d", "e")
-            .subList(0, first.number("keys", 2, 2, 3, 5, first.has(Feature.COPIES) ? 2 : 1));
+
     new EnumMap<>(
             Map.of(
                 Feature.VERSIONS,
@@ -74,11 +68,10 @@ final class Buckets {
                 used.add(name);
               }
             });
-    if (used.size() < 2) {
+    if (first.has(Feature.COPIES)) {
+      used.addAll(List.of(PLAIN, SPARE));
+    } else if (used.isEmpty() || first.chance(5)) {
       used.add(PLAIN);
-    }
-    if (used.size() < 2 && first.has(Feature.COPIES)) {
-      used.add("spare");
     }
   }
 
@@ -101,41 +94,21 @@ final class Buckets {
     return isHere(bucket) && !bucket.name.equals(VAULT);
   }
 
-  Name name(Step step, String label) {
-    return name(step, label, any -> true);
+  /// Those among which a seed chooses.
+  List<Bucket> used() {
+    return used.stream().map(this::model).toList();
   }
 
-  /// @param isWanted a new step takes such a name if there is one
-  Name name(Step step, String label, Predicate<Name> isWanted) {
-    List<Name> names =
-        used.stream().flatMap(bucket -> keys.stream().map(model(bucket)::name)).toList();
-    List<String> paths =
-        names.stream()
-            .filter(names.stream().anyMatch(isWanted) ? isWanted : any -> true)
-            .map(name -> name.path().substring(1))
-            .toList();
-    // Most faults need several steps on one name.
-    List<String> again =
-        Collections.nCopies(
-            paths.contains(last) ? (stage.services.isHeld() ? 40 : 4) * paths.size() : 0, last);
-    last = step.draw(label, PLAIN + "/a", Stream.concat(paths.stream(), again.stream()).toList());
-    String[] path = last.split("/");
-    return open(step, path[0]).name(path[1]);
-  }
-
-  /// Any name alike, so that what has happened to the last one can still show.
-  Name fresh(Step step) {
-    last = stage.services.isHeld() ? last : "";
-    return name(step, "name");
-  }
-
-  /// Mostly a name with an object.
-  Name object(Step step, String label) {
-    return name(step, label, name -> !name.mayShow().isEmpty());
-  }
-
+  /// Mostly that of the last step.
   Bucket bucket(Step step) {
-    return open(step, step.draw("bucket", PLAIN, used));
+    return open(
+        step,
+        step.draw(
+            "bucket",
+            PLAIN,
+            stage.services.isHeld() || step.chance(6)
+                ? List.of(stage.names.focus().bucket.name)
+                : used));
   }
 
   private Bucket model(String name) {
@@ -210,11 +183,18 @@ final class Buckets {
   void rule(Step step) {
     Bucket bucket = bucket(step);
     Skipped.unless(isHere(bucket) && !bucket.name.equals(ARCHIVED));
-    boolean needsTag = step.flag(Feature.RULES, 3, "tagged");
+    boolean isTakenBack =
+        bucket.rule.may(one -> !one.equals(Rule.NONE))
+            && step.chance(stage.services.isHeld() ? 7 : 2);
+    setRule(step, isTakenBack ? Step.parse("none") : step, bucket);
+  }
+
+  private void setRule(Step request, Step step, Bucket bucket) {
+    boolean needsTag = step.flag(Feature.RULES, 5, "tagged");
     int noncurrent = step.number("noncurrent", 0, 1, step.has(Feature.VERSIONS) ? 2 : 0);
     Rule rule =
         new Rule(
-            step.number("days", 0, 0, 1, 1, 3),
+            step.number("days", 0, 1, 1, 1, 3),
             noncurrent,
             noncurrent == 0 ? 0 : step.number("newer", 0, 0, 1),
             !needsTag && step.flag(Feature.MULTIPART, 4, "uploads") ? 1 : 0,
@@ -233,9 +213,9 @@ final class Buckets {
             + element(
                 "AbortIncompleteMultipartUpload",
                 element("DaysAfterInitiation", rule.uploadDays()));
-    Requests.Change change = stage.requests.of(step, bucket);
+    Requests.Change change = stage.requests.of(request, bucket);
     bucket.rule.set(rule, change.attempt);
-    stage.comparison.touch(bucket.names());
+    stage.comparison.touchRecent();
     String target = "/" + bucket.name + "?lifecycle";
     change.send(
         actions.isEmpty()

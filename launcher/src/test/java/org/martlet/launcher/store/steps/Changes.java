@@ -14,21 +14,27 @@ import org.martlet.launcher.store.world.Call;
 record Changes(Stage stage) {
   static final String TAG = "<Tag><Key>old</Key><Value>yes</Value></Tag>";
 
-  /// Swift's POST, which sets the expiry or removes it.
+  /// Swift's POST, which replaces the metadata, and sets the expiry or removes it.
   void post(Step step) {
-    Name name = stage.buckets.object(step, "name");
+    Name name = stage.names.object(step, "name");
     Requests.Change change = ofCurrent(step, name).refusedBy(400, 403).leftOpenBy(307);
     // A POST replaces the header that makes a dynamic large object.
     Skipped.unless(name.mayShow().stream().noneMatch(one -> one.content.isLinked()));
     Instant at = Options.expiry(stage, step, name.bucket, 3);
     name.expire(at, change.attempt);
-    Call call = Call.swift("POST", name.path());
+    String note = stage.clocks.now().toString();
+    name.change(change.attempt, (version, attempt) -> version.note.set(note, attempt));
+    Call call = Call.swift("POST", name.path()).with("X-Object-Meta-Note", note);
     change.send(at.equals(Instant.MAX) ? call : call.with("X-Delete-At", at.getEpochSecond()));
   }
 
   void tag(Step step) {
-    Name name = stage.buckets.object(step, "name");
-    boolean isTagged = step.flag(Feature.RULES, 4, "tagged");
+    Name name = stage.names.object(step, "name");
+    boolean isTagged =
+        step.flag(
+            Feature.RULES,
+            name.mayShow().stream().anyMatch(one -> one.tagged.may(on -> on)) ? 1 : 9,
+            "tagged");
     Requests.Change change = ofCurrent(step, name);
     name.change(
         change.attempt,
@@ -42,14 +48,19 @@ record Changes(Stage stage) {
   }
 
   void acl(Step step) {
-    Name name = stage.buckets.object(step, "name");
+    Name name = stage.names.object(step, "name");
     ofCurrent(step, name).send(Call.s3("PUT", name.path() + "?acl").with("x-amz-acl", "private"));
   }
 
   private Requests.Change ofCurrent(Step step, Name name) {
-    return stage
-        .requests
-        .of(step, name)
+    Requests.Change change = stage.requests.of(step, name);
+    return change
+        .then(
+            answer -> {
+              if (answer.isSuccess() && change.isPrompt()) {
+                name.secured();
+              }
+            })
         .leftOpenBy(400, 404, 405, 409)
         .onlyIf(
             name.mayBeAbsent(),
@@ -59,7 +70,7 @@ record Changes(Stage stage) {
 
   void lock(Step step) {
     Name name =
-        stage.buckets.name(
+        stage.names.any(
             step, "name", one -> one.bucket.name.equals(Buckets.VAULT) && !one.ids().isEmpty());
     String id = id(step, name);
     Skipped.unless(name.bucket.name.equals(Buckets.VAULT) && name.body(id).isPresent());
@@ -86,7 +97,7 @@ record Changes(Stage stage) {
   }
 
   void removeVersion(Step step) {
-    Name name = stage.buckets.name(step, "name", one -> !one.ids().isEmpty());
+    Name name = stage.names.any(step, "name", one -> !one.ids().isEmpty());
     remove(step, name, id(step, name));
   }
 
@@ -108,7 +119,7 @@ record Changes(Stage stage) {
   }
 
   void makeCurrent(Step step) {
-    Name name = stage.buckets.name(step, "name", one -> one.ids().size() > 1);
+    Name name = stage.names.any(step, "name", one -> one.ids().size() > 1);
     String id = id(step, name);
     Requests.Change change =
         stage.requests.of(step, name).exclusive().refusedBy(400).leftOpenBy(404, 409);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Content;
@@ -71,8 +72,14 @@ final class Comparison {
     touched.addAll(names);
   }
 
-  void touchAll() {
-    stage.buckets.all().forEach(bucket -> touch(bucket.names()));
+  void touchRecent() {
+    touch(stage.names.recent());
+    touched.add(stage.names.focus());
+  }
+
+  /// Leaves what this step has changed unread, and so unrepaired.
+  void lookAway() {
+    touched.clear();
   }
 
   /// Compares the names that the step may have changed, if anything was written.
@@ -91,6 +98,21 @@ final class Comparison {
 
   void read(Step step) {
     all(Rigour.LENIENT);
+  }
+
+  /// A GET that a trap may hold, with its repairs, while other steps change the name.
+  void download(Step step) {
+    Name name = stage.names.object(step, "name");
+    Requests.Change request = stage.requests.of(step, name).leftOpenBy(404);
+    Consumer<byte[]> check = new Reads(name).begin();
+    request
+        .then(
+            answer -> {
+              if (answer.isSuccess()) {
+                check.accept(answer.body());
+              }
+            })
+        .send(Call.s3("GET", name.path()));
   }
 
   void all(Rigour wanted) {
@@ -192,7 +214,7 @@ final class Comparison {
             got -> {
               String id = reads.current(got.versionId().orElse(Version.NULL), got.body(), asked);
               if (isS3) {
-                reads.tags(id, got.header("x-amz-tagging-count").isPresent());
+                reads.labels(id, labels(got));
                 seen.put(name, new Seen(got.body().length, got.header("etag").orElseThrow()));
               }
               return id;
@@ -207,7 +229,7 @@ final class Comparison {
             reads.version(
                 id,
                 got.body(),
-                got.header("x-amz-tagging-count").isPresent(),
+                labels(got),
                 got.header("x-amz-object-lock-retain-until-date")
                     .map(Instant::parse)
                     .orElse(Instant.MIN),
@@ -260,5 +282,10 @@ final class Comparison {
         call,
         answer);
     return Optional.of(answer).filter(got -> !got.isFailure());
+  }
+
+  private static Reads.Labels labels(Answer got) {
+    return new Reads.Labels(
+        got.header("x-amz-tagging-count").isPresent(), got.header("x-amz-meta-note").orElse(""));
   }
 }

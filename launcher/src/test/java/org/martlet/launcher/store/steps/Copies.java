@@ -2,6 +2,7 @@ package org.martlet.launcher.store.steps;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
@@ -12,8 +13,8 @@ import org.martlet.launcher.store.world.Call;
 /// Steps that give an object a second name, or another one.
 record Copies(Stage stage) {
   void copy(Step step) {
-    Name from = stage.buckets.object(step, "from");
-    Name to = stage.buckets.name(step, "to", name -> name != from);
+    Name from = stage.names.object(step, "from");
+    Name to = stage.names.any(step, "to", name -> name != from);
     Skipped.unless(stage.buckets.site(from.bucket) == stage.buckets.site(to.bucket) && from != to);
     Call call =
         switch (step.pick("by", "s3", "swift-copy", "swift-put")) {
@@ -48,9 +49,18 @@ record Copies(Stage stage) {
     change.send(call);
   }
 
+  /// Whether a rename leaves nothing behind at this name.
+  static boolean takesRenames(Name name) {
+    return Set.of(Buckets.PLAIN, Buckets.SPARE).contains(name.bucket.name)
+        && name.bucket.versioning.must(on -> !on);
+  }
+
   void rename(Step step) {
-    Name from = stage.buckets.object(step, "from");
-    Name to = stage.buckets.name(step, "to", name -> name != from && name.mayBeAbsent());
+    boolean isAny = !stage.services.isHeld() && step.chance(2);
+    Name from =
+        stage.names.any(
+            step, "from", name -> !name.mayShow().isEmpty() && (isAny || takesRenames(name)));
+    Name to = stage.names.vacant(step, from);
     Skipped.unless(stage.buckets.site(from.bucket) == stage.buckets.site(to.bucket) && from != to);
     Requests.Change change = reading(step, from, to).refusedBy(400, 404);
     boolean isTaken = !to.mayBeAbsent();
@@ -67,7 +77,8 @@ record Copies(Stage stage) {
               new Version.Traits(
                   kept.expiry(),
                   kept.tagged(),
-                  Options.none(stage, to.bucket).traits().retention()),
+                  Options.none(stage, to.bucket).traits().retention(),
+                  kept.note()),
               sources.size() == 1));
     }
     // "If somebody writes or changes the object meanwhile, it keeps its name."

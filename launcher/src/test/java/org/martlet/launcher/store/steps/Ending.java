@@ -27,7 +27,7 @@ record Ending(Stage stage) {
   void age(Step step) throws IOException {
     settle(step);
     stage.services.live(Duration.ofDays(40), () -> false);
-    stage.jobs.collect();
+    stage.jobs.finish();
     stage.mirror.finish();
     stage.comparison.all(Comparison.Rigour.SETTLED);
     stage.uploads.checkNoSpareParts(leftovers());

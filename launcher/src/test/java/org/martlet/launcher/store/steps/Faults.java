@@ -56,7 +56,7 @@ final class Faults {
 
   void heal(Step step) {
     stage.world.network.heal();
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   /// What a machine has done alone reaches the others.
@@ -83,7 +83,7 @@ final class Faults {
           stage.services.release();
           machine.stop();
         });
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   void start(Step step) throws IOException {
@@ -184,7 +184,7 @@ final class Faults {
     }
     stage.services.replicate();
     apply();
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   boolean isPending() {

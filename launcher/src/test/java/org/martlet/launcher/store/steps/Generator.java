@@ -77,12 +77,13 @@ final class Generator {
     return features;
   }
 
-  /// @param isHeld whether the trap holds some work, which then takes turns with other steps
-  Optional<Step> next(int taken, boolean isHeld) {
+  /// @param rivals present if the trap holds some work, which then takes turns with other steps
+  Optional<Step> next(int taken, Optional<Feature> rivals) {
     if (taken == 0) {
       return Optional.of(new Step("site", dice));
     }
-    Action action = taken > steps ? ending.poll() : isHeld ? besideTrap() : inRhythm();
+    Action action =
+        taken > steps ? ending.poll() : rivals.map(this::besideTrap).orElseGet(this::inRhythm);
     last = action;
     return Optional.ofNullable(action)
         .map(
@@ -104,25 +105,25 @@ final class Generator {
   }
 
   /// A client mostly keeps doing the same while the trapped work goes on bit by bit.
-  private Action besideTrap() {
+  private Action besideTrap(Feature rivals) {
     if (rival == null || (!isSteady && dice.random().nextInt(6) == 0)) {
-
-      rival =
-          any(
-              urn.stream()
-                  .filter(
-                      action ->
-                          action.role == Action.Role.CHANGE
-                              || (action == Action.PUT && dice.random().nextInt(3) == 0))
-                  .toList());
-      isSteady = rival == Action.RENAME && dice.random().nextInt(4) > 0;
+      List<Action> changes =
+          urn.stream()
+              .filter(
+                  action ->
+                      action.role == Action.Role.CHANGE
+                          || (action == Action.PUT && dice.random().nextInt(3) == 0))
+              .toList();
+      List<Action> nearest = changes.stream().filter(action -> action.feature == rivals).toList();
+      rival = any(nearest.isEmpty() || dice.random().nextInt(3) == 0 ? changes : nearest);
+      isSteady = rival == Action.RENAME && rivals == Feature.COPIES;
       return rival;
     }
-    isSteady &= dice.random().nextInt(100) > 0;
-    if (last != Action.GO_ON && dice.random().nextInt(10) < 7) {
+    isSteady &= dice.random().nextInt(200) > 0;
+    if (last != Action.GO_ON && dice.random().nextInt(20) < (isSteady ? 19 : 14)) {
       return Action.GO_ON;
     }
-    return isSteady || dice.random().nextBoolean() ? rival : any(urn);
+    return isSteady || dice.random().nextInt(3) == 0 ? rival : any(urn);
   }
 
   private Action any(List<Action> actions) {

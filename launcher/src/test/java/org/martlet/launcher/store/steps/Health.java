@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.martlet.control.status.ClusterStatus;
+import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Machine;
 import org.martlet.launcher.store.world.World;
@@ -42,6 +43,7 @@ record Health(Stage stage) {
     stage.services.release();
     stage.world.network.heal();
     stage.faults.startAll();
+    stage.buckets.all().forEach(bucket -> bucket.names().forEach(Name::converges));
     if (stage.faults.mayHaveRot()) {
       stage.services.live(Duration.ofDays(8), () -> false);
       stage.faults.scrubbed();

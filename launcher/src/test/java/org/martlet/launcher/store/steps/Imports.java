@@ -45,7 +45,7 @@ final class Imports {
       stage.requests.need(stage.site, Call.admin("POST", PATH + "/start").document("{}"));
       phase = Phase.OPEN;
     }
-    if (phase.compareTo(Phase.VERIFIED) < 0 && step.flag(Feature.IMPORT, 3, "again")) {
+    if (!mayHaveEnded && step.flag(Feature.IMPORT, phase == Phase.VERIFIED ? 6 : 3, "again")) {
       phase = Phase.OPEN;
     }
     switch (phase) {
@@ -82,13 +82,14 @@ final class Imports {
       }
       default -> Skipped.unless(false);
     }
-    stage.comparison.touch(bucket.names());
+    stage.comparison.touchRecent();
   }
 
   private void open(Step step, Bucket bucket) {
     Skipped.unless(
         stage.machines().stream().noneMatch(Machine::isAway)
-            && bucket.names().stream().anyMatch(name -> !name.ids().isEmpty()));
+            && bucket.names().stream().filter(name -> !name.ids().isEmpty()).count()
+                > (step.chance(9) ? 2 : 0));
     stage.services.release();
     stage.world.leap(Duration.ofMinutes(1));
     stage.requests.need(stage.site, Call.swift("PUT", "/" + bucket.name));

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.martlet.launcher.store.model.Attempt;
@@ -17,6 +19,7 @@ import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Machine;
 import org.martlet.launcher.store.world.Trap;
+import org.martlet.launcher.store.world.World;
 
 /// Steps that start the jobs within one site. Encrypting and moving change nothing in the model.
 final class Jobs {
@@ -26,12 +29,15 @@ final class Jobs {
   private final Map<Bucket, Snapshot> marks = new HashMap<>();
   private final Map<Bucket, Restore> restores = new LinkedHashMap<>();
 
+  /// Where the jobs that rewrite objects tell their state.
+  private final Set<String> rewrites = new TreeSet<>();
+
   Jobs(Stage stage) {
     this.stage = stage;
   }
 
   void encrypt(Step step) {
-    start(
+    rewrite(
         step,
         Service.ENCRYPT_JOB,
         Call.admin("PUT", "/encrypt-stored")
@@ -41,11 +47,17 @@ final class Jobs {
   void changePolicy(Step step) {
     Bucket bucket = stage.buckets.bucket(step);
     Skipped.unless(stage.buckets.site(bucket).shape.erasure().isPresent());
-    start(
+    rewrite(
         step,
         Service.MOVE_JOB,
         Call.admin("PUT", "/moves" + query(bucket))
             .document("{'policy': '%s'}", step.pick("to", "coded", "Policy-0")));
+  }
+
+  private void rewrite(Step step, Service job, Call call) {
+    if (start(step, job, call).isSuccess()) {
+      rewrites.add(call.target());
+    }
   }
 
   /// The proxy that gets the request begins at once.
@@ -55,7 +67,7 @@ final class Jobs {
 
   private Answer start(Step step, Service job, Call call, Consumer<Answer> first) {
     Machine proxy = stage.requests.proxy(stage.site, step);
-    stage.services.trap(step, 6, Trap.Sender.JOB, proxy.host);
+    stage.services.trap(step, 6, Trap.Sender.JOB, proxy.host, job.rivals());
     Answer answer = stage.site.client().send(proxy, call);
     first.accept(answer);
     Violation.unless(
@@ -64,7 +76,7 @@ final class Jobs {
         call,
         answer);
     stage.services.run(job, List.of(proxy));
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
     return answer;
   }
 
@@ -75,7 +87,7 @@ final class Jobs {
   /// Notes a time for a later restore.
   void mark(Step step) {
     Bucket bucket = stage.buckets.bucket(step);
-    Skipped.unless(!restores.containsKey(bucket));
+    Skipped.unless(!restores.containsKey(bucket) && bucket.versioning.may(on -> on));
     stage.world.leap(Duration.ofSeconds(30));
     marks.put(bucket, new Snapshot(bucket));
     stage.world.leap(Duration.ofSeconds(30));
@@ -127,6 +139,32 @@ final class Jobs {
   void collect() {
     if (stage.site.isConnected()) {
       restores.values().removeIf(this::hasEnded);
+    }
+  }
+
+  /// Nothing has been broken for weeks.
+  void finish() {
+    long begun = System.nanoTime();
+    for (int rounds = 0; ; rounds++) {
+      collect();
+      rewrites.removeIf(
+          target ->
+              !stage
+                  .requests
+                  .insist(stage.site, Call.of(Call.Api.ADMIN, "GET", target))
+                  .json()
+                  .path("state")
+                  .asString("")
+                  .matches("running|waiting"));
+      if (restores.isEmpty() && rewrites.isEmpty()) {
+        return;
+      }
+      Violation.unless(
+          rounds < 20 || !World.isOverdue(begun),
+          "a job without faults ends",
+          restores.values(),
+          rewrites);
+      stage.services.round();
     }
   }
 

@@ -12,6 +12,7 @@ import org.martlet.launcher.store.model.Version;
 record Options(Map<String, String> headers, Version.Traits traits) {
   static Options of(Stage stage, Step step, Bucket bucket, boolean isS3, boolean mayExpire) {
     Map<String, String> headers = new TreeMap<>();
+    headers.put(isS3 ? "x-amz-meta-note" : "X-Object-Meta-Note", "first");
     Instant expiry = mayExpire ? expiry(stage, step, bucket, 6) : Instant.MAX;
     if (!expiry.equals(Instant.MAX)) {
       headers.put("X-Delete-At", Long.toString(expiry.getEpochSecond()));
@@ -30,7 +31,10 @@ record Options(Map<String, String> headers, Version.Traits traits) {
     return new Options(
         headers,
         new Version.Traits(
-            Set.of(expiry), Set.of(isTagged), none(stage, bucket).traits.retention()));
+            Set.of(expiry),
+            Set.of(isTagged),
+            none(stage, bucket).traits.retention(),
+            Set.of("first")));
   }
 
   static Options none(Stage stage, Bucket bucket) {
@@ -39,7 +43,8 @@ record Options(Map<String, String> headers, Version.Traits traits) {
             ? stage.clocks.now().minus(stage.clocks.skew()).minusSeconds(1).plus(Buckets.RETENTION)
             : Instant.MIN;
     return new Options(
-        Map.of(), new Version.Traits(Set.of(Instant.MAX), Set.of(false), Set.of(retention)));
+        Map.of(),
+        new Version.Traits(Set.of(Instant.MAX), Set.of(false), Set.of(retention), Set.of("")));
   }
 
   /// [Instant#MAX] for none.

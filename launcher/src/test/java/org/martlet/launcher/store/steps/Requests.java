@@ -8,9 +8,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.martlet.launcher.store.model.Attempt;
@@ -81,6 +83,10 @@ final class Requests {
                       isRight || !kind.test(got) || !isPrompt(), promise, call, got, before));
     }
 
+    private boolean isRead() {
+      return call.method().equals("GET");
+    }
+
     boolean isPrompt() {
       return this != parked && attempt.isYounger(Clocks.PROMPT, stage.clocks);
     }
@@ -89,7 +95,29 @@ final class Requests {
     void send(Call request) {
       call = request;
       boolean isTrapped =
-          site == stage.site && stage.services.trap(step, 2, Trap.Sender.CLIENT, proxy.host);
+          site == stage.site
+              && stage.services.trap(
+                  step, isRead() ? 8 : 2, Trap.Sender.CLIENT, proxy.host, Feature.ALWAYS);
+      Optional<String> missed =
+          step.maybe(
+              Feature.CUTS,
+              isTrapped || site.machines.size() < 3 || !site.isConnected()
+                  ? 0
+                  : stage.services.isHeld() ? 7 : 3,
+              "without",
+              "1",
+              "2",
+              "3");
+      if (missed.isEmpty()) {
+        await(isTrapped);
+      } else {
+        stage.world.network.without(
+            step.oneOf("without", site.machines).host, () -> await(isTrapped));
+        stage.comparison.lookAway();
+      }
+    }
+
+    private void await(boolean isTrapped) {
       answer = World.begin(() -> site.client().open(proxy, call).finish());
       if (isTrapped) {
         stage.world.awaitOrTrap(call, answer::isDone);
@@ -123,14 +151,15 @@ final class Requests {
           got,
           names);
       attempt.end(outcome, stage.clocks);
-      outcomes.add(outcome);
+      outcomes.add(outcome, isRead() ? 0 : 1);
       stage.comparison.touch(names);
       listeners.forEach(listener -> listener.accept(got));
     }
   }
 
   private static final Pattern INNER_ERROR =
-      Pattern.compile("<Error>|Response Status: [45]|Number Not Found: [1-9]");
+      Pattern.compile(
+          "<Error>.*?<Code>(\\w+)|Response Status: ([45]\\d\\d)|Number Not Found: [1-9]");
 
   final Multiset<Attempt.Outcome> outcomes = EnumMultiset.create(Attempt.Outcome.class);
   private final Stage stage;
@@ -143,9 +172,21 @@ final class Requests {
 
   /// A bulk request, or one that takes long, has its errors in a response with status 200.
   private static Answer inner(Answer answer) {
-    return answer.isSuccess() && INNER_ERROR.matcher(answer.text()).find()
-        ? answer.withStatus(503)
-        : answer;
+    Matcher error =
+        INNER_ERROR.matcher(answer.header("last-modified").isPresent() ? "" : answer.text());
+    if (!answer.isSuccess() || !error.find()) {
+      return answer;
+    }
+    return answer.withStatus(
+        switch (error.group(1)) {
+          case null -> error.group(2) == null ? 404 : Integer.parseInt(error.group(2));
+          case "ServiceUnavailable", "SlowDown" -> 503;
+          case "InternalError" -> 500;
+          case "PreconditionFailed" -> 412;
+          case "NoSuchKey", "NoSuchUpload" -> 404;
+          case "OperationAborted", "ConditionalRequestConflict" -> 409;
+          default -> 400;
+        });
   }
 
   /// No fault follows, so no server error ends a step any more.

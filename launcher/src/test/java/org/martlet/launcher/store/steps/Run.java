@@ -50,7 +50,8 @@ public final class Run {
         .play(
             run ->
                 generator.next(
-                    run.script.size(), run.stage != null && run.stage.services.isHeld()));
+                    run.script.size(),
+                    run.stage == null ? Optional.empty() : run.stage.services.rivals()));
   }
 
   private Run play(Function<Run, Optional<Step>> steps) {
@@ -92,9 +93,7 @@ public final class Run {
     stage.jobs.collect();
     stage.comparison.afterStep();
     Violation.unless(
-        stage.world.log.withoutReason().isEmpty(),
-        "a server error says why",
-        stage.world.log.withoutReason());
+        stage.world.log.defect().isEmpty(), "the log tells of no defect", stage.world.log.defect());
   }
 
   /// The promise that the store has broken.

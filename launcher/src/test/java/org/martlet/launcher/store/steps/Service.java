@@ -57,4 +57,16 @@ public enum Service {
   boolean ages() {
     return this == EXPIRER || this == LIFECYCLE;
   }
+
+  /// Whether it removes only in a second pass.
+  boolean waitsForGrace() {
+    return this == PART_REMOVER || this == SWEEPER;
+  }
+
+  /// The feature whose steps can overturn what it has judged.
+  Feature rivals() {
+    return ages()
+        ? feature
+        : this == PART_REMOVER || this == SEGMENT_REMOVER ? Feature.COPIES : Feature.ALWAYS;
+  }
 }

@@ -38,40 +38,56 @@ final class Services {
   private CompletableFuture<?> command = CompletableFuture.completedFuture(null);
   private Instant replicated = Instant.EPOCH;
   private long faultsBefore;
+  private Feature rivals = Feature.ALWAYS;
 
   Services(Stage stage) {
     this.stage = stage;
   }
 
   /// Sets the trap that a step asks for, unless one is set.
-  boolean trap(Step step, int ofTen, Trap.Sender sender, String host) {
-    Optional<Trap> trap =
+  ///
+  /// @param rivals the feature whose steps meet this work most
+  boolean trap(Step step, int ofTen, Trap.Sender sender, String host, Feature rivals) {
+    Optional<String> kind =
         stage.world.network.trap().isPresent()
             ? Optional.empty()
             : step.maybe(
-                    Feature.TRAPS,
-                    ofTen,
-                    "trap",
-                    "stall",
-                    "stall",
-                    "stall",
-                    "delay",
-                    "fail",
-                    "lose")
-                .map(
-                    kind -> {
-                      boolean fromWrite =
-                          sender != Trap.Sender.COMMAND
-                              && step.flag(Feature.TRAPS, 5, "from-write");
-                      int free =
-                          fromWrite
-                              ? step.number("after", 0, 0, 1, 2, 3, 4, 6, 9)
-                              : step.number("after", 0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20);
-                      return new Trap(
-                          Step.constant(Trap.Kind.class, kind), sender, host, free, fromWrite);
-                    });
-    trap.ifPresent(stage.world.network::set);
-    return trap.isPresent();
+                Feature.TRAPS,
+                ofTen,
+                "trap",
+                "stall",
+                "stall",
+                "stall",
+                "delay",
+                "delay",
+                "fail",
+                "lose");
+    if (kind.isPresent()) {
+      Trap.Start start =
+          sender == Trap.Sender.COMMAND
+              ? Trap.Start.FIRST
+              : Step.constant(
+                  Trap.Start.class,
+                  step.pick("counted-from", "first", "write", "write", "object", "object"));
+      boolean isAimed = start != Trap.Start.FIRST;
+      int free =
+          isAimed
+              ? step.number("after", 0, 0, 0, 1, 1, 2, 3, 3, 4, 6, 9)
+              : step.number("after", 0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20);
+      List<String> hosts =
+          isAimed && sender == Trap.Sender.SERVICE
+              ? stage.site.machines.stream().map(one -> one.host).toList()
+              : List.of(host);
+      stage.world.network.set(
+          new Trap(Step.constant(Trap.Kind.class, kind.get()), sender, hosts, start, free));
+      this.rivals = rivals;
+    }
+    return kind.isPresent();
+  }
+
+  /// Empty unless the trap holds some work.
+  Optional<Feature> rivals() {
+    return Optional.of(rivals).filter(any -> isHeld());
   }
 
   boolean isHeld() {
@@ -85,10 +101,7 @@ final class Services {
             .flatMap(
                 one ->
                     Collections.nCopies(
-                        one.ages()
-                            ? 6
-                            : one == Service.PART_REMOVER || one == Service.SWEEPER ? 3 : 1,
-                        Step.word(one))
+                        one.ages() ? 6 : one.waitsForGrace() ? 3 : 1, Step.word(one))
                         .stream())
             .toList();
     Service service = Step.constant(Service.class, step.draw("service", "replication", offered));
@@ -101,15 +114,19 @@ final class Services {
           default -> "100s";
         };
     leap(Step.duration(step.pick("in", usual, usual, usual, "3s")));
-    trap(step, 6, service.sender, machine.host);
+    trap(step, 7, service.sender, machine.host, service.rivals());
     run(service, List.of(machine));
     if (!isAlone && !isHeld()) {
       run(service, stage.site.machines.stream().filter(one -> one != machine).toList());
     }
+    if (service.waitsForGrace() && !isHeld() && step.flag(Feature.ALWAYS, 6, "again")) {
+      stage.world.leap(GRACE);
+      run(service, stage.site.machines);
+    }
     if (service == Service.MIRROR || service == Service.IMPORT_JOB) {
       stage.world.awaitIdle();
     }
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   void run(Service service, List<Machine> machines) {
@@ -155,6 +172,7 @@ final class Services {
   }
 
   void scanParts(Step step) {
+    Skipped.unless(stage.uploads.hasBegun());
     segments(step, "--parts");
   }
 
@@ -165,7 +183,12 @@ final class Services {
   /// `martlet segments --delete`.
   private void segments(Step step, String what) {
     Skipped.unless(command.isDone() && stage.site.isConnected());
-    boolean isTrapped = trap(step, 8, Trap.Sender.COMMAND, Network.OPERATOR);
+    boolean isTrapped = trap(step, 8, Trap.Sender.COMMAND, Network.OPERATOR, Feature.COPIES);
+    stage.names.attend(
+        name ->
+            Copies.takesRenames(name)
+                && name.mayShow().stream()
+                    .anyMatch(one -> one.content.isLinked() || stage.uploads.hasMade(one.content)));
     command =
         World.begin(
             () -> {
@@ -188,14 +211,14 @@ final class Services {
       stage.world.await("segments", command::isDone);
     }
     stage.world.log.listen();
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   /// What the trap holds goes on: for some requests, or to its end.
   void goOn(Step step) {
     Skipped.unless(isHeld());
     Trap trap = stage.world.network.trap().orElseThrow();
-    String requests = step.pick("requests", "all", "all", "0", "0", "1", "3", "6");
+    String requests = step.pick("requests", "all", "all", "all", "all", "0", "1", "3");
     if (requests.equals("all")) {
       release();
     } else {
@@ -205,7 +228,7 @@ final class Services {
         stage.world.awaitIdle();
       }
     }
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
     if (trap.sender == Trap.Sender.COMMAND && command.isDone()) {
       stage.comparison.read(step);
     }
@@ -227,6 +250,13 @@ final class Services {
 
   /// After each step. A client's request that has ended leaves nothing on its way.
   void tidy() {
+    stage
+        .world
+        .network
+        .trap()
+        .filter(trap -> trap.sender != Trap.Sender.COMMAND)
+        .flatMap(Trap::subject)
+        .ifPresent(path -> stage.names.attend(name -> name.path().equals("/" + path)));
     boolean isOver =
         stage
                 .world
@@ -265,7 +295,7 @@ final class Services {
     release();
     stage.faults.startAll();
     live(Step.duration(step.pick("for", "12d", "12d", "12d", "3d", "30d")), () -> false);
-    stage.comparison.touchAll();
+    stage.comparison.touchRecent();
   }
 
   void live(Duration time, BooleanSupplier isEnough) {
@@ -283,7 +313,8 @@ final class Services {
     Stream.of(Service.values()).forEach(service -> run(service, stage.machines()));
     noteReplication();
     stage.world.leap(GRACE);
-    Stream.of(Service.PART_REMOVER, Service.SWEEPER)
+    Stream.of(Service.values())
+        .filter(Service::waitsForGrace)
         .forEach(service -> run(service, stage.machines()));
   }
 

@@ -27,6 +27,7 @@ final class Stage {
 
   final Requests requests = new Requests(this);
   final Buckets buckets;
+  final Names names;
   final Writes writes = new Writes(this);
   final Copies copies = new Copies(this);
   final Uploads uploads = new Uploads(this);
@@ -53,6 +54,7 @@ final class Stage {
             ? Optional.of(new Site(world, 2, new Site.Shape(1, 1, Optional.empty(), 0)))
             : Optional.empty();
     this.buckets = new Buckets(this, step);
+    this.names = new Names(this, step);
     this.mirror = new Mirror(this, step.flag(Feature.MIRROR, 4, "removals"));
     this.comparison = new Comparison(this, step.flag(Feature.ALWAYS, 4, "rare-reads"));
   }

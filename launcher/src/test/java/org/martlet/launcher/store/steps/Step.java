@@ -76,6 +76,11 @@ public final class Step {
     return maybe(feature, ofTen, name, "yes").isPresent();
   }
 
+  /// In so many of ten new steps. Scripts do not note it, so it may only guide other choices.
+  boolean chance(int ofTen) {
+    return dice != null && dice.random.nextInt(10) < ofTen;
+  }
+
   int number(String name, int... options) {
     return Integer.parseInt(
         pick(name, IntStream.of(options).mapToObj(Integer::toString).toArray(String[]::new)));

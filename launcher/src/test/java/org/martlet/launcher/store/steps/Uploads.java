@@ -3,8 +3,10 @@ package org.martlet.launcher.store.steps;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Version;
@@ -27,12 +29,22 @@ final class Uploads {
   /// The number of parts of each upload that its first completion has ended.
   private final Map<String, Integer> completed = new HashMap<>();
 
+  private final Set<Content> contents = new HashSet<>();
+
   Uploads(Stage stage) {
     this.stage = stage;
   }
 
+  boolean hasBegun() {
+    return !contents.isEmpty();
+  }
+
+  boolean hasMade(Content content) {
+    return contents.contains(content);
+  }
+
   void whole(Step step) {
-    Name name = stage.buckets.fresh(step);
+    Name name = stage.names.fresh(step);
     open.remove(name);
     if (step.flag(Feature.MULTIPART, 2, "twice")) {
       part(step, name);
@@ -43,7 +55,7 @@ final class Uploads {
 
   /// Begins an upload, or replaces its parts.
   void part(Step step) {
-    part(step, stage.buckets.name(step, "name"));
+    part(step, stage.names.any(step, "name"));
   }
 
   private void part(Step step, Name name) {
@@ -65,6 +77,7 @@ final class Uploads {
             ? LEAST_PART
             : 0;
     Content content = stage.writes.content(step, first);
+    contents.add(content);
     byte[] bytes = content.bytes();
     String parts =
         (first == 0 ? "" : send(step, name, upload, 1, Arrays.copyOf(bytes, first)))
@@ -116,7 +129,7 @@ final class Uploads {
   }
 
   void complete(Step step) {
-    complete(step, stage.buckets.name(step, "name", open::containsKey));
+    complete(step, stage.names.any(step, "name", open::containsKey));
   }
 
   private void complete(Step step, Name name) {
@@ -153,7 +166,7 @@ final class Uploads {
   }
 
   void abort(Step step) {
-    Name name = stage.buckets.name(step, "name", open::containsKey);
+    Name name = stage.names.any(step, "name", open::containsKey);
     Upload upload = open.remove(name);
     Skipped.unless(upload != null);
     stage.requests.of(step, name).refusedBy(404, 409).send(Call.s3("DELETE", upload.target));

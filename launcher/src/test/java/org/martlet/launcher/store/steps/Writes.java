@@ -56,7 +56,7 @@ final class Writes {
   }
 
   void put(Step step) throws IOException {
-    Name name = stage.buckets.fresh(step);
+    Name name = stage.names.fresh(step);
     Content content = content(step, 0);
     Optional<String> envelope =
         step.maybe(Feature.ALWAYS, 1, "in", "archive", "s3-form", "swift-form");
@@ -128,7 +128,7 @@ final class Writes {
   }
 
   void delete(Step step) {
-    Name name = stage.buckets.object(step, "name");
+    Name name = stage.names.object(step, "name");
     String way = step.pick("by", "s3", "s3", "swift", "swift", "s3-list", "swift-list");
     Requests.Change change = stage.requests.of(step, name);
     Call call =
@@ -144,7 +144,7 @@ final class Writes {
                   .with("Content-Type", "text/plain");
           default -> Call.swift("DELETE", name.path());
         };
-    if (way.equals("swift")) {
+    if (way.startsWith("swift")) {
       change.leftOpenBy(404);
     }
     enter(
@@ -158,7 +158,7 @@ final class Writes {
 
   /// A static or dynamic large object, or a symlink, whose segments the cluster may collect.
   void putLinked(Step step) {
-    Name name = stage.buckets.name(step, "name");
+    Name name = stage.names.any(step, "name");
     Skipped.unless(stage.buckets.takesSwiftFeatures(name.bucket));
     Content content = new Content(content(step, 0).size(), true);
     String kind = step.pick("as", "static", "dynamic", "symlink");
@@ -197,7 +197,7 @@ final class Writes {
 
   /// "An upload that has begun ends under the settings that it began with."
   void beginPut(Step step) {
-    Name name = stage.buckets.name(step, "name");
+    Name name = stage.names.any(step, "name");
     Skipped.unless(open.size() < 2 && stage.buckets.isHere(name.bucket));
     Content content = content(step, 150_000);
     boolean isS3 = step.pick("api", "s3", "swift").equals("s3");

@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.martlet.control.log.Logging;
 import org.martlet.control.log.ProcessLog;
@@ -21,6 +22,12 @@ import org.slf4j.LoggerFactory;
 public final class Logbook extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private static final int KEPT = 25;
   private static final String SHOWN = System.getProperty("store.log");
+
+  /// A server error without a reason, parts that only the second witness has saved, or a bug.
+  private static final Pattern DEFECT =
+      Pattern.compile(
+          "the handler gave no reason|contradicts the ledger|AssertionError"
+              + "|(NullPointer|OutOfBounds|ClassCast|ConcurrentModification|ReferenceCount)Exception");
 
   /// Loggers belong to the JVM.
   static final ProcessLog PROCESS = ProcessLog.quiet();
@@ -60,7 +67,7 @@ public final class Logbook extends AppenderBase<ILoggingEvent> implements AutoCl
                   .limit(6)
                   .collect(Collectors.joining(" "));
     }
-    if (line.contains("the handler gave no reason")) {
+    if (DEFECT.matcher(line).find()) {
       defect = Optional.of(line);
     }
     keep(line);
@@ -82,8 +89,7 @@ public final class Logbook extends AppenderBase<ILoggingEvent> implements AutoCl
     }
   }
 
-  /// The line of a server error that does not say why.
-  public synchronized Optional<String> withoutReason() {
+  public synchronized Optional<String> defect() {
     return defect;
   }
 

@@ -17,6 +17,7 @@ import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.protocol.BackendHeaders;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ public final class Network {
   private volatile long lastActive = System.nanoTime();
   private volatile Trap trap;
   private volatile String dead = "";
+  private volatile String missed = "";
 
   public void cut(String host) {
     cut.add(host);
@@ -50,6 +52,16 @@ public final class Network {
       action.run();
     } finally {
       dead = "";
+    }
+  }
+
+  /// Does something while the requests for clients do not reach one machine.
+  public void without(String host, Runnable action) {
+    missed = host;
+    try {
+      action.run();
+    } finally {
+      missed = "";
     }
   }
 
@@ -179,7 +191,12 @@ public final class Network {
     }
 
     private void send(Supplier<HttpClient.Call> real, Executor wayBack) {
-      if (response.isDone() || !connects(from, to)) {
+      boolean isMissed =
+          to.host().equals(missed)
+              && Trap.OF_CLIENT
+                  .matcher(request.headers().getOr(BackendHeaders.TRANSACTION, ""))
+                  .matches();
+      if (response.isDone() || isMissed || !connects(from, to)) {
         refuse();
         return;
       }

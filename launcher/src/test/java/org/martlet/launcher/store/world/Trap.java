@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Request;
@@ -31,34 +32,60 @@ public final class Trap {
     COMMAND
   }
 
-  private static final Pattern OF_CLIENT = Pattern.compile("tx\\p{XDigit}{8}[^,]*");
+  /// The request from which it counts. Earlier ones pass.
+  public enum Start {
+    FIRST,
+    /// The first about a client's object.
+    OBJECT,
+    /// The first that is no GET or HEAD.
+    WRITE
+  }
+
+  private static final Pattern OBJECT = Pattern.compile("/AUTH_main/(\\w+/\\w+)");
+  static final Pattern OF_CLIENT = Pattern.compile("tx\\p{XDigit}{8}[^,]*");
 
   public final Kind kind;
   public final Sender sender;
-  private final String host;
+  private final Start start;
+  private List<String> hosts;
+  private Optional<String> subject = Optional.empty();
   private final Deque<Runnable> held = new ArrayDeque<>();
   private long free;
-  private boolean awaitsWrite;
+  private boolean counts;
   private long lastActive;
   private String transaction;
 
+  /// @param hosts it catches the one whose request it counts first
   /// @param free how many requests pass
-  /// @param countsFromWrite whether those before the first that is no GET or HEAD pass, too
-  public Trap(Kind kind, Sender sender, String host, int free, boolean countsFromWrite) {
-    this.awaitsWrite = countsFromWrite;
+  public Trap(Kind kind, Sender sender, List<String> hosts, Start start, int free) {
     this.kind = kind;
     this.sender = sender;
-    this.host = host;
+    this.hosts = hosts;
+    this.start = start;
     this.free = free;
   }
 
   synchronized boolean catches(String from, Request request) {
-    if (!from.equals(host) || !isOfSender(request)) {
+    if (!hosts.contains(from) || !isOfSender(request)) {
       return false;
     }
     lastActive = System.nanoTime();
-    awaitsWrite &= Network.isRead(request);
-    return !awaitsWrite && free-- <= 0;
+    Optional<String> object =
+        OBJECT.matcher(request.target()).results().map(found -> found.group(1)).findFirst();
+    subject = object.or(() -> subject);
+    counts |=
+        switch (start) {
+          case FIRST -> true;
+          case OBJECT -> object.isPresent();
+          case WRITE -> !Network.isRead(request);
+        };
+    hosts = counts ? List.of(from) : hosts;
+    return counts && free-- <= 0;
+  }
+
+  /// The object about which the work has last asked, as `bucket/key`.
+  public synchronized Optional<String> subject() {
+    return subject;
   }
 
   private boolean isOfSender(Request request) {
