@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -293,6 +294,40 @@ class PlainWritesIT {
 
     assertThat(textWithout(0)).isEqualTo("plain");
     assertThat(textWithout(2)).isEqualTo("conditional");
+  }
+
+  /// The same fault. The writer finds its own first attempt, and sends it again.
+  @Test
+  void suchAConditionalWriteCanBeAcknowledged() throws Exception {
+    store(List.of(2), put(Versioning.NEVER, "plain").at(ahead(-1)));
+    devices.away.add(2);
+    StorageCluster proxy = devices.proxy(Consistency.STRONG);
+    FutureTask<String> read = new FutureTask<>(() -> textWithout(0));
+    var writer =
+        new ExclusiveWriter(proxy, new TimestampSource(InstantSource.fixed(NOW)), attempt -> {});
+
+    writer.run(
+        name,
+        current -> Optional.ofNullable(current.get("ETag")).map(IllegalStateException::new),
+        true,
+        claim -> {
+          read.run();
+          devices.away.clear();
+          BackendRequest put = name.request(claim.change(put(Versioning.NEVER, "conditional")));
+          return new ExclusiveWriter.Sent<>(true, proxy.exclusiveWrites().change(claim, put));
+        });
+
+    assertThat(read.get()).isEqualTo("plain");
+    assertThat(textWithout(0)).isEqualTo("conditional");
+  }
+
+  /// To `d1` and `d2`, this looks just as that fault does. So a promise alone must stop no read.
+  @Test
+  void anAcknowledgedWriteIsReadPastThePromiseOfAPrimaryThatHasMissedIt() throws Exception {
+    store(List.of(0, 2), put(Versioning.NEVER, "plain").at(ahead(1)));
+    store(List.of(0, 1), CLAIM.at(ahead(2)));
+
+    assertThat(textWithout(0)).isEqualTo("plain");
   }
 
   @Test
