@@ -5,6 +5,7 @@ import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
+import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Rules;
@@ -15,6 +16,7 @@ import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.work.AgedObjects.Aged;
 import org.martlet.storageservice.container.ListingPart;
@@ -91,7 +93,17 @@ final class DueObjects {
     EventKind kind =
         versioning == Versioning.NEVER ? EventKind.EXPIRED : EventKind.EXPIRED_AND_HIDDEN;
     DeviceChange deletion = new Delete(versioning).at(clock).withEvent(events.of(kind, path));
-    return Outcome.of(
-        majorities.remove(place, container.removal(head, JudgedState.of(head, head, 0), deletion)));
+    JudgedRemovals.Removal removal =
+        container.removal(head, JudgedState.of(head, head, 0), deletion);
+    if (versioning != Versioning.ON && !head.version().isNull()) {
+      Optional<ObjectHead> older = majorities.head(place.of(VersionId.NULL));
+      if (older.isEmpty()) {
+        return Outcome.LEFT;
+      }
+      if (older.get().isLive()) {
+        removal = removal.replacing(older.get());
+      }
+    }
+    return Outcome.of(majorities.remove(place, removal));
   }
 }

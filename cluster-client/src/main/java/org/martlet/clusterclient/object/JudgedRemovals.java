@@ -5,6 +5,7 @@ import com.google.common.base.Ticker;
 import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -59,11 +60,25 @@ public final class JudgedRemovals {
   /// @param change a `Delete` or a `DeleteVersion`. Devices judge locks by its clock
   /// @param lease tells how much longer the settings hold by which the version is due; it may
   ///     block. Empty if the version is due whatever they are
+  /// @param replaced the noncurrent version `null`, if the change is a marker that takes its place
   public record Removal(
       ObjectHead version,
       JudgedState judged,
       DeviceChange change,
-      Optional<Supplier<Duration>> lease) {}
+      Optional<Supplier<Duration>> lease,
+      Optional<ObjectHead> replaced) {
+    public Removal(
+        ObjectHead version,
+        JudgedState judged,
+        DeviceChange change,
+        Optional<Supplier<Duration>> lease) {
+      this(version, judged, change, lease, Optional.empty());
+    }
+
+    public Removal replacing(ObjectHead older) {
+      return new Removal(version, judged, change, lease, Optional.of(older));
+    }
+  }
 
   /// @param prompt the same cluster, for the steps that have a deadline
   public JudgedRemovals(StorageCluster cluster, StorageCluster prompt, Ticker ticker, Pause pause) {
@@ -118,6 +133,8 @@ public final class JudgedRemovals {
     private final Target target;
     private final Removal removal;
     private final RemovalIntent intent;
+    private final Optional<RemovalIntent> ofReplaced;
+    private final List<RemovalIntent> announced = new ArrayList<>();
     private final PrimaryRounds rounds;
     private final BackendRequest unconditional;
     private List<BackendAnswer> answers = List.of();
@@ -132,25 +149,42 @@ public final class JudgedRemovals {
       this.intent =
           RemovalIntent.of(
               removal.version, hides ? RemovalIntent.Kind.HIDE : RemovalIntent.Kind.END);
+      this.ofReplaced =
+          removal.replaced.map(older -> RemovalIntent.of(older, RemovalIntent.Kind.END));
       this.rounds = new PrimaryRounds(cluster, cluster.place(target.path(), target.policy()));
       this.unconditional = target.request(removal.change);
     }
 
     Result run() throws InterruptedException {
-      BackendRequest announcement = rounds.storing(intent, unconditional);
-      removal.judged.write(announcement.headers());
-      answers = rounds.send(announcement, List.of(), BackendAnswer::isSuccess);
-      clocks.now(answers);
-      if (!any(202)) {
-        return refusal();
-      }
-      Result result = rounds.isMajority(answers, BackendAnswer::isSuccess) ? carryOut() : refusal();
+      Result result =
+          announce(intent, removal.judged) && announceReplacement() ? carryOut() : refusal();
       if (result != Result.REMOVED) {
-        rounds.withdraw(intent, unconditional);
+        for (RemovalIntent each : announced) {
+          rounds.withdraw(each, unconditional);
+        }
       } else if (intent.kind() == RemovalIntent.Kind.HIDE) {
         rounds.clear(intent, unconditional);
       }
       return result;
+    }
+
+    private boolean announceReplacement() throws InterruptedException {
+      return ofReplaced.isEmpty()
+          || announce(
+              ofReplaced.get(), JudgedState.of(removal.replaced.orElseThrow(), removal.version, 0));
+    }
+
+    /// @return whether a majority has stored the intent
+    private boolean announce(RemovalIntent which, JudgedState judged) throws InterruptedException {
+      BackendRequest announcement = rounds.storing(which, unconditional);
+      judged.write(announcement.headers());
+      answers = rounds.send(announcement, List.of(), BackendAnswer::isSuccess);
+      clocks.now(answers);
+      if (!any(202)) {
+        return false;
+      }
+      announced.add(which);
+      return rounds.isMajority(answers, BackendAnswer::isSuccess);
     }
 
     private Result carryOut() throws InterruptedException {
@@ -188,6 +222,7 @@ public final class JudgedRemovals {
         throws InterruptedException {
       BackendRequest request = target.request(step);
       intent.write(request.headers());
+      ofReplaced.ifPresent(other -> other.write(request.headers(), BackendHeaders.REPLACED_INTENT));
       removal.judged.write(request.headers());
       if (removal.lease.isEmpty()) {
         answers = rounds.send(request, List.of(), took);

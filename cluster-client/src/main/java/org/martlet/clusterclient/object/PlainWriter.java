@@ -27,6 +27,8 @@ import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.RemovalIntent;
 import org.martlet.common.runtime.TimestampSource;
 
 /// Gives changes without a condition their clocks, so that each comes after all writes that have
@@ -117,6 +119,7 @@ public final class PlainWriter {
     private final Optional<Herald> herald;
     private volatile DeviceChange change;
     private boolean isCopy;
+    private Optional<Timestamp> intentsAfter = Optional.empty();
 
     private Write(
         Target target, DeviceCommand command, Optional<String> event, Optional<Herald> herald) {
@@ -139,6 +142,23 @@ public final class PlainWriter {
       return change.at();
     }
 
+    /// Makes it fail if a service hides the version that a read has just shown as the current one.
+    public void expectCurrent(ObjectHead seen) {
+      intentsAfter =
+          Optional.of(
+              RemovalIntent.in(seen.attributes())
+                  .filter(RemovalIntent::isCleared)
+                  .map(RemovalIntent::clock)
+                  .orElse(seen.data()));
+    }
+
+    private BackendRequest request() {
+      BackendRequest request = target.request(change);
+      intentsAfter.ifPresent(
+          clock -> request.headers().set(BackendHeaders.INTENTS_AFTER, clock.internal()));
+      return request;
+    }
+
     /// The status of success.
     public int done() {
       return switch (CommandCodec.method(change.command())) {
@@ -157,15 +177,13 @@ public final class PlainWriter {
     private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier)
         throws InterruptedException {
       announce();
-      return cluster.attempt(
-          placement, target.request(change).withBody(body), rules(), this::outbid, earlier);
+      return cluster.attempt(placement, request().withBody(body), rules(), this::outbid, earlier);
     }
 
     /// Prepares to send its body piece by piece. The caller must close the result.
     public UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException {
       announce();
-      return cluster.uploadToCompletion(
-          placement, target.request(change), rules(), this::outbid, limits);
+      return cluster.uploadToCompletion(placement, request(), rules(), this::outbid, limits);
     }
 
     private void announce() throws InterruptedException {
@@ -212,7 +230,7 @@ public final class PlainWriter {
 
     private Headers outbid(Timestamp stored) {
       raise(stored);
-      return target.request(change).headers();
+      return request().headers();
     }
 
     private WriteRules rules() {

@@ -231,6 +231,13 @@ public final class BackendHeaders {
   /// A [RemovalIntent].
   public static final String INTENT = "X-Backend-Removal-Intent";
 
+  /// A second [RemovalIntent] of a delete marker: that of the version `null`, which it replaces.
+  public static final String REPLACED_INTENT = "X-Backend-Replaced-Intent";
+
+  /// A change is meant for the current version. It is told of any [RemovalIntent] to hide that
+  /// version whose clock is later than this one.
+  public static final String INTENTS_AFTER = "X-Backend-Intents-After";
+
   /// A [JudgedState].
   public static final String JUDGED = "X-Backend-If-Judged";
 

@@ -44,14 +44,23 @@ public record RemovalIntent(VersionId version, Timestamp data, Timestamp clock, 
   }
 
   public void write(Headers to) {
-    to.set(BackendHeaders.INTENT, version + " " + data + " " + clock + " " + kind);
+    write(to, BackendHeaders.INTENT);
+  }
+
+  public void write(Headers to, String name) {
+    to.set(name, version + " " + data + " " + clock + " " + kind);
   }
 
   /// @throws org.martlet.common.http.Refused 400 if it is malformed
   public static Optional<RemovalIntent> in(Headers fields) {
+    return in(fields, BackendHeaders.INTENT);
+  }
+
+  /// The same from another field.
+  public static Optional<RemovalIntent> in(Headers fields, String name) {
     return BackendFields.words(
         fields,
-        BackendHeaders.INTENT,
+        name,
         4,
         words ->
             new RemovalIntent(

@@ -1,8 +1,11 @@
 package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,16 +24,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.background.ServiceStatus;
+import org.martlet.background.backend.Majorities;
 import org.martlet.background.lifecycle.HttpAgedSource;
 import org.martlet.background.lifecycle.LifecycleConfig;
 import org.martlet.background.lifecycle.LifecycleExpirer;
 import org.martlet.clusterclient.backend.BackendRequest;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.Target;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
+import org.martlet.common.model.ByteSize;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
@@ -40,6 +50,16 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.object.Coding;
+import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectConfig;
+import org.martlet.storageservice.scope.ScopeKeys;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// What clients do while the lifecycle service stalls.
 @Tag("repair")
@@ -154,15 +174,31 @@ class RuleRacesIT extends ServiceCase {
     }
   }
 
-  /// As a proxy that reaches what the services reach.
   private int tag(Timestamp body) throws Exception {
-    DeviceCommand tags =
+    return write(
         new DeviceCommand.SetRegisters(
-            Optional.empty(), body, Map.of(Register.TAGS, "a=keep"), false);
+            Optional.empty(), body, Map.of(Register.TAGS, "a=keep"), false));
+  }
+
+  /// As a proxy that reaches what the services reach.
+  private int write(DeviceCommand command) throws Exception {
     return new PlainWriter(backends().cluster(), new TimestampSource(runtime.clock()), 1)
-        .above(now(), new Named(object.path(), 0), tags)
+        .above(now(), new Named(object.path(), 0), command)
         .send(Body::empty)
         .status();
+  }
+
+  /// The service is cut off when it sends its deletion to the first primary.
+  @CanIgnoreReturnValue
+  private Request applyUntilTheFirstDeletion(boolean itArrives) {
+    AtomicReference<Request> first = new AtomicReference<>();
+    arrives =
+        request ->
+            deletes(request)
+                ? first.compareAndSet(null, request) && itArrives
+                : first.get() == null;
+    apply();
+    return first.get();
   }
 
   @ParameterizedTest
@@ -172,9 +208,7 @@ class RuleRacesIT extends ServiceCase {
     Timestamp body = daysAgo(5);
     change(ALL, put(Versioning.NEVER, Map.of(Register.TAGS, "a=drop")), body);
     rule("tag.a=drop&days=1", 1);
-    AtomicBoolean isCut = new AtomicBoolean();
-    arrives = request -> deletes(request) ? !isCut.getAndSet(true) && hasIt : !isCut.get();
-    apply();
+    applyUntilTheFirstDeletion(hasIt);
     assertThat(live(object)).isEqualTo(hasIt ? List.of(1, 2) : ALL);
 
     arrives = request -> deviceOf(request) != 0;
@@ -267,6 +301,134 @@ class RuleRacesIT extends ServiceCase {
     arrives = request -> deviceOf(request) != 2;
     ServiceStatus status = apply();
     assertThat(List.of(status.done(), status.left())).containsOnly(0L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+  void theVersionNullStaysOnceItIsAcknowledgedAsCurrent(boolean isChosen, boolean hasMarker)
+      throws Exception {
+    change(ALL, put(Versioning.NEVER, Map.of()), daysAgo(6));
+    VersionId due = version(5, false, Map.of());
+    send("POST", bucket.path(), "", "X-Versions-Enabled", "false");
+    rule("days=1", 2);
+    Request marker = applyUntilTheFirstDeletion(hasMarker);
+    DeviceCommand uncover =
+        isChosen
+            ? new DeviceCommand.MakeCurrent(VersionId.NULL)
+            : new DeviceCommand.DeleteVersion(due);
+
+    arrives = request -> deviceOf(request) != 0;
+    assertThat(write(uncover)).isEqualTo(503);
+    // The first primary misses the change itself, and hears only the withdrawal.
+    arrives =
+        request -> deviceOf(request) != 0 || request.headers().contains(BackendHeaders.INTENT);
+    assertThat(write(uncover) == 503).isEqualTo(hasMarker);
+
+    marker.headers().remove(BackendHeaders.DEADLINES);
+    assertThat(
+            devices.ask(object.primaries().getFirst(), object, "DELETE", marker.headers()).status())
+        .isEqualTo(412);
+  }
+
+  @Test
+  void theMarkerOfASuspendedBucketReplacesTheVersionNull() throws Exception {
+    change(ALL, put(Versioning.NEVER, Map.of()), daysAgo(6));
+    VersionId due = version(5, false, Map.of());
+    send("POST", bucket.path(), "", "X-Versions-Enabled", "false");
+    rule("days=1", 2);
+
+    assertThat(apply().done()).isOne();
+
+    assertThat(live(object.of(VersionId.NULL))).isEmpty();
+    assertThat(live(object.of(due))).isEqualTo(ALL);
+  }
+
+  /// If the service is interrupted, `d1` has heard nothing of it, and only `d0` has the marker.
+  @ParameterizedTest
+  @CsvSource({
+    "tag,ON,false",
+    "tag,ON,true",
+    "tag,NEVER,false",
+    "expiry,ON,false",
+    "expiry,ON,true",
+    "expiry,NEVER,false"
+  })
+  void aChangeThatAMarkerOvertakesFails(String reason, Versioning written, boolean isInterrupted)
+      throws Exception {
+    change(
+        ALL,
+        put(written, Map.of(Register.TAGS, "a=drop"), Attributes.HIDE_AT, "" + inMinutes(30)),
+        daysAgo(5));
+    send("POST", bucket.path(), "", "X-Versions-Enabled", "true");
+    rule("tag.a=drop&days=1", 1);
+    VersionId due = head(0, object).version();
+    Future<?> service =
+        before(
+            request -> request.method().equals("POST"),
+            () -> {
+              AtomicBoolean isCut = new AtomicBoolean();
+              arrives =
+                  request ->
+                      !isInterrupted
+                          || (deviceOf(request) != 1
+                              && !isCut.getAndSet(isCut.get() || deletes(request)));
+              ServiceStatus status = reason.equals("tag") ? apply() : expire(List.of(0));
+              assertThat(head(0, object).isMarker()).as("%s", status).isTrue();
+              arrives = request -> !isInterrupted || deviceOf(request) != 2;
+            });
+    Caller client = new ClusterCaller("tx", Instant.now());
+
+    try (StorageService storage = ProxyService.storageOfNode(Optional.empty(), cluster, runtime)) {
+      ObjectLayers proxy = proxy(storage.access());
+      Throwable failure =
+          catchThrowable(
+              reason.equals("tag")
+                  ? () -> proxy.tags().remove(client, object.path(), Optional.empty())
+                  : () -> proxy.objects().updateMetadata(client, object.path(), new Headers()));
+
+      service.get(0, TimeUnit.SECONDS);
+      assertThat(failure)
+          .isInstanceOfSatisfying(
+              Failure.class, it -> assertThat(it.kind()).isEqualTo(Failure.Kind.UNAVAILABLE));
+      if (!isInterrupted) {
+        // Whoever names the hidden version can change it.
+        proxy.tags().remove(client, object.path(), Optional.of(due.toString()));
+        // When it is back, its cleared intent does not call for all primaries.
+        assertThat(toVersion("DELETE", head(0, object).version())).isEqualTo(204);
+        arrives = request -> deviceOf(request) != 0;
+        proxy.objects().updateMetadata(client, object.path(), new Headers());
+      }
+    }
+  }
+
+  /// It reaches what the services reach.
+  private ObjectLayers proxy(ObjectAccess access) {
+    StorageCluster storage = backends().cluster();
+    return ObjectLayers.over(
+        storage,
+        storage::read,
+        access,
+        runtime.timestamps(),
+        ObjectConfig.defaults(),
+        ByteSize.ofMiB(1),
+        100,
+        SharedMemory.ofHeap(1 << 30),
+        ScopeKeys.NONE,
+        Coding.none(storage, access));
+  }
+
+  /// An inherent limit, which `docs/durability.md` lists.
+  @Test
+  void aDeletionThatOneDeviceHasTakenOutlastsItsRule() throws Exception {
+    change(ALL, put(Versioning.NEVER, Map.of()), daysAgo(5));
+    rule("days=1", 1);
+    applyUntilTheFirstDeletion(true);
+    setOnAll(ListingAttributes.LIFECYCLE, "");
+
+    arrives = request -> deviceOf(request) != 0;
+    assertThat(new Majorities(backends()).head(object).orElseThrow().isLive()).isTrue();
+    arrives = request -> deviceOf(request) != 2;
+    assertThat(new Majorities(backends()).head(object).orElseThrow().isLive()).isFalse();
   }
 
   @ParameterizedTest

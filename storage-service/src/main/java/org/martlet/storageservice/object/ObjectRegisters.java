@@ -152,7 +152,10 @@ public final class ObjectRegisters {
     }
     Optional<VersionId> named = Optional.of(head.version()).filter(id -> !id.isNull());
     writer.setRegisters(
-        target, new SetRegisters(named, head.data(), Map.of(register, value), false), head);
+        target,
+        new SetRegisters(named, head.data(), Map.of(register, value), false),
+        head,
+        version.isEmpty());
     plain.afterChange(target);
     return before;
   }

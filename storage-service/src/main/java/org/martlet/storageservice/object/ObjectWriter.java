@@ -164,7 +164,7 @@ public final class ObjectWriter {
     if (target.copyAt().isPresent()) {
       copy(target, post, target.copyAt().get());
     } else {
-      amend(target, post, post.version(), body);
+      amend(target, post, post.version(), body, true);
     }
     return body.attributes();
   }
@@ -181,10 +181,11 @@ public final class ObjectWriter {
   /// Sets the tags or the ACL of one body.
   ///
   /// @param seen that body, as the caller has just read it
-  void setRegisters(ObjectTarget target, SetRegisters set, ObjectHead seen)
+  /// @param asCurrent whether the client has named no version
+  void setRegisters(ObjectTarget target, SetRegisters set, ObjectHead seen, boolean asCurrent)
       throws InterruptedException {
     requireFormat2(target);
-    amend(target, set, set.version(), seen);
+    amend(target, set, set.version(), seen, asCurrent);
   }
 
   /// Changes a body that a read has shown. A device can take that only if it has the body. If one
@@ -193,14 +194,23 @@ public final class ObjectWriter {
   ///
   /// Metadata outlives a tombstone with an earlier clock. A majority must get its clock then, or
   /// the next PUT may take a lower one, and show this metadata.
+  ///
+  /// @param asCurrent whether it fails if a service has hidden the version since that read
   private void amend(
-      ObjectTarget target, DeviceCommand command, Optional<VersionId> version, ObjectHead seen)
+      ObjectTarget target,
+      DeviceCommand command,
+      Optional<VersionId> version,
+      ObjectHead seen,
+      boolean asCurrent)
       throws InterruptedException {
     Timestamp latest = seen.stored();
     for (Register register : Register.values()) {
       latest = Timestamp.max(latest, seen.registerClock(register));
     }
     Write write = plain.above(latest, target, command);
+    if (asCurrent) {
+      write.expectCurrent(seen);
+    }
     BackendAnswer answer = write.send(Body::empty);
     for (int again = 0; again < AMENDS_AGAIN && answer.status() == 503; again++) {
       BackendAnswer found = read(target, version);
@@ -293,7 +303,7 @@ public final class ObjectWriter {
       throws InterruptedException {
     ObjectHead stored = existing(target, Optional.of(version));
     if (stored.hideAt() > 0 && stored.hasExpired(timestamps.next(), false)) {
-      amend(target, stored.withoutHideAt(), Optional.of(version), stored);
+      amend(target, stored.withoutHideAt(), Optional.of(version), stored, false);
     }
     Write write = plain.asOf(clock, target, new MakeCurrent(version), event);
     succeeded(write, write.send(Body::empty));
@@ -316,7 +326,7 @@ public final class ObjectWriter {
       throws InterruptedException {
     ObjectHead stored = existing(target, Optional.of(version));
     if (stored.hideAt() > 0) {
-      amend(target, stored.withoutHideAt(), Optional.of(version), stored);
+      amend(target, stored.withoutHideAt(), Optional.of(version), stored, false);
     }
     change(target, new MakeCurrent(version), event);
     mustHaveStayed(target, version);

@@ -19,6 +19,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.JudgedState;
@@ -26,6 +27,7 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.RemovalIntent;
 import org.martlet.common.protocol.ServerTime;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.replication.RecordRange;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.state.ObjectClocks;
@@ -76,7 +78,14 @@ public final class IntentHandler {
     Optional<RemovalIntent> intent = RemovalIntent.in(call.object().headers());
     if (intent.isPresent()) {
       ChangeCall version = call.of(intent.get().version());
-      return inTurn(Key.of(version), () -> handle(version, intent.get(), change));
+      Change step = () -> handle(version, intent.get(), change);
+      Optional<RemovalIntent> replaced =
+          RemovalIntent.in(call.object().headers(), BackendHeaders.REPLACED_INTENT);
+      return inTurn(
+          Key.of(version),
+          replaced.isEmpty() || version.key().isOwn()
+              ? step
+              : () -> unlessWithdrawn(call.of(VersionId.NULL), replaced.get(), step));
     }
     return switch (call.change().command()) {
       case DeviceCommand.Put put ->
@@ -117,6 +126,25 @@ public final class IntentHandler {
               response.headers().set(BackendHeaders.SERVER_TIME, now().toString());
               return response;
             });
+  }
+
+  /// Takes the turn of the version `null`. Whoever has that waits for no other turn.
+  private CompletableFuture<Response> unlessWithdrawn(
+      ChangeCall own, RemovalIntent intent, Change step) {
+    return inTurn(
+        Key.of(own),
+        () ->
+            own.device()
+                .lane()
+                .callAsync(
+                    () -> {
+                      if (own.stored()
+                          .filter(state -> isWithdrawn(own, state, intent))
+                          .isPresent()) {
+                        throw new Refused(412, "The version null has changed since it was judged");
+                      }
+                      return step.get();
+                    }));
   }
 
   private ServerTime now() {
@@ -244,15 +272,17 @@ public final class IntentHandler {
     Optional<ObjectState> same =
         call.stored()
             .filter(state -> JudgedState.clocksOf(head(call, state)).equals(judged.clocks()))
-            .filter(
-                state ->
-                    intentOf(call.key(), state)
-                        .filter(last -> last.clock().isAfter(intent.clock()))
-                        .isEmpty());
+            .filter(state -> !isWithdrawn(call, state, intent));
     if (same.isEmpty() || !isInPlace(call, judged) || !hasNewer(call, intent, judged.newer())) {
       throw new Refused(412, "The version has changed since it was judged");
     }
     return same.get();
+  }
+
+  private static boolean isWithdrawn(ChangeCall call, ObjectState state, RemovalIntent intent) {
+    return intentOf(call.key(), state)
+        .filter(last -> last.clock().isAfter(intent.clock()))
+        .isPresent();
   }
 
   private static ObjectHead head(ChangeCall call, ObjectState state) {
@@ -316,7 +346,18 @@ public final class IntentHandler {
                             }));
   }
 
+  /// A marker may have overtaken a change of the current version. Its intent may then be cleared.
   private static Optional<RemovalIntent> ofVersion(ChangeCall call) throws StoreFault {
+    Optional<Timestamp> known =
+        BackendFields.timestamp(call.object().headers(), BackendHeaders.INTENTS_AFTER);
+    if (known.isPresent()) {
+      return last(call)
+          .filter(
+              intent ->
+                  intent.kind() == RemovalIntent.Kind.HIDE
+                      ? intent.clock().isAfter(known.get())
+                      : !intent.isCleared());
+    }
     return current(call).equals(call.key()) ? open(call) : toEnd(call);
   }
 
@@ -330,9 +371,11 @@ public final class IntentHandler {
   }
 
   private static Optional<RemovalIntent> open(ChangeCall call) throws StoreFault {
-    return call.stored()
-        .flatMap(state -> intentOf(call.key(), state))
-        .filter(intent -> !intent.isCleared());
+    return last(call).filter(intent -> !intent.isCleared());
+  }
+
+  private static Optional<RemovalIntent> last(ChangeCall call) throws StoreFault {
+    return call.stored().flatMap(state -> intentOf(call.key(), state));
   }
 
   /// The last intent of a record, even if it is cleared.
