@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /// Forgets previous rings once all data that they placed elsewhere has moved. Until then, reads
-/// that find nothing also ask the old devices.
+/// that find nothing also ask the old devices, and the moved partitions keep their tombstones.
 ///
 /// Every server of the new ring and of the old ones must report, for the new ring's version, that
 /// it has nothing left to move. Nobody hands over a replica that is added, or that replaces a lost
@@ -48,7 +48,7 @@ import tools.jackson.core.JacksonException;
 /// too. Waiting has a price: requests need a majority by the previous ring, which one further
 /// failure would take away.
 ///
-/// - Cost: every proxy does this, so a round asks a few servers in turn, and stays with one that
+/// - Cost: every process does this, so a round asks a few servers in turn, and stays with one that
 ///   is not done. Only after a whole lap without such a server does it ask all, and only those
 ///   answers count. In a large cluster, `martlet cluster apply` usually tells the end before that.
 /// - Threads: a virtual one of its own, which asks while there is a previous ring.
@@ -102,7 +102,7 @@ public final class PreviousRings implements AutoCloseable {
     this.timeouts =
         new Timeouts(config.connectTimeout(), config.nodeTimeout(), config.nodeTimeout());
     this.clock = clock;
-    this.thread = Thread.ofVirtual().name("proxy-previous-rings").unstarted(this::run);
+    this.thread = Thread.ofVirtual().name("previous-rings").unstarted(this::run);
   }
 
   /// Starts to watch the rings.

@@ -65,7 +65,8 @@ public record ReplicationReport(
 
   /// A server that does not know a ring has done nothing by it.
   public RingState ring(String name) {
-    return rings.getOrDefault(name, new RingState(-1, List.of(), List.of(), false, false, false));
+    return rings.getOrDefault(
+        name, new RingState(-1, List.of(), List.of(), false, false, false, 0));
   }
 
   /// @param departed absent means none: older releases only know their former servers
@@ -74,13 +75,16 @@ public record ReplicationReport(
   /// @param complete whether it has also compared its data with all peers
   /// @param newcomers whether a device may count only together with a previous ring; absent means
   ///     no: older releases have no such devices
+  /// @param previous how many previous rings the process keeps; absent means none, or an older
+  ///     release
   public record RingState(
       long version,
       @OrEmpty List<Departed> departed,
       @OrEmpty List<Server> formerServers,
       boolean settled,
       boolean complete,
-      @OrEmpty boolean newcomers) {}
+      @OrEmpty boolean newcomers,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int previous) {}
 
   /// A [Departure], at milliseconds since 1970.
   public record Departed(long at, List<String> devices, String ip, int port, double share) {

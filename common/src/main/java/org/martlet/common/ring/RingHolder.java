@@ -90,7 +90,8 @@ public final class RingHolder {
     return !now.previous.isEmpty() && now.move != Move.NOTED;
   }
 
-  /// Notes that all servers have moved the data of the previous rings, if they are still these.
+  /// Notes that all servers have moved the data of the previous rings, if they are still these. A
+  /// storage process without a proxy goes by its own data.
   public synchronized void arrived(List<Ring> previous) {
     if (state.move == Move.RUNS && !previous.isEmpty() && state.previous.equals(previous)) {
       state = state.with(Move.ARRIVED);
@@ -109,7 +110,7 @@ public final class RingHolder {
   }
 
   /// One device of each server that earlier rings had, and the current one lacks. They are still
-  /// known after [#settled], which may speak only for this process.
+  /// known after [#settled], which does not wait long for silent ones.
   public synchronized List<RingDevice> formerServers() {
     Map<String, RingDevice> former = new LinkedHashMap<>(servers);
     current().devices().forEach(device -> former.remove(device.replicationAddress()));
@@ -161,7 +162,7 @@ public final class RingHolder {
   }
 
   /// Whether the primaries of the current ring are known to have got what others had. [#settled]
-  /// may speak only for this process.
+  /// does not prove that: this process may never have seen the previous ring.
   public synchronized boolean hasRested() {
     return rested;
   }

@@ -50,6 +50,9 @@ public final class RingWatcher {
   /// The rings of [RingHolder#previous] that are stored in files.
   private List<Ring> kept;
 
+  /// Where data must have arrived before this process's new devices vote: the name of that mark.
+  private String arrivalScope = "everywhere";
+
   private volatile RingFile.Loaded loaded;
   private Consumer<RingFile.Loaded> listener = ring -> {};
 
@@ -194,24 +197,22 @@ public final class RingWatcher {
     kept = previous;
   }
 
-  /// Forgets previous rings in this process, which no longer needs them. Their files stay for other
-  /// processes of this machine, until one of them knows that all data has moved everywhere.
+  /// For a process whose new devices vote once its own data has moved: takes over what it knew
+  /// before its restart, and keeps its notes apart from those of other processes of this machine.
   ///
-  /// @param previous the rings to forget; nothing happens if these have changed
-  /// @param server this process's address, under which [#recallSettled] finds the note
-  public synchronized void settledHere(List<Ring> previous, String server) {
-    if (!previous.isEmpty() && holder.previous().equals(previous)) {
-      forgetHere(previous);
-      new SettledMark(file, server, previous.getFirst(), loaded).set();
-    }
-  }
-
-  /// Forgets the previous rings that this server had forgotten before its restart. By them, its
-  /// devices would be new again, and have no vote.
+  /// @param server this process's address
   public synchronized void recallSettled(String server) {
+    arrivalScope = "own-" + server;
     List<Ring> previous = holder.previous();
-    if (!previous.isEmpty() && new SettledMark(file, server, previous.getFirst(), loaded).isSet()) {
-      forgetHere(previous);
+    if (previous.isEmpty()) {
+      return;
+    }
+    if (new SettledMark(file, server, previous.getFirst(), loaded).isSet()) {
+      // Earlier releases wrote this mark and never removed the files, which may be years old.
+      holder.settled(previous);
+      kept = List.of();
+    } else if (arrivalMark(previous).isSet()) {
+      holder.arrivalNoted();
     }
   }
 
@@ -226,12 +227,7 @@ public final class RingWatcher {
   }
 
   private SettledMark arrivalMark(List<Ring> previous) {
-    return new SettledMark(file, "everywhere", previous.getFirst(), loaded);
-  }
-
-  private void forgetHere(List<Ring> previous) {
-    holder.settled(previous);
-    kept = List.of();
+    return new SettledMark(file, arrivalScope, previous.getFirst(), loaded);
   }
 
   private void keepPrevious() {

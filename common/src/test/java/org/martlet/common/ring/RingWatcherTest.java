@@ -231,7 +231,7 @@ class RingWatcherTest {
     RingFile.write(file, second);
     proxy.check();
     storage.check();
-    storage.settledHere(storage.holder().previous(), "node:6200");
+    storage.holder().arrived(storage.holder().previous());
     RingFile.write(file, RingsForTests.random(3, 4, 2, 4));
     storage.check();
     proxy.check();
@@ -258,26 +258,24 @@ class RingWatcherTest {
   }
 
   @Test
-  void whatHasSettledInOneProcessStaysInTheFileForOthers() throws IOException {
-    RingWatcher watcher = RingWatcher.open(file);
+  void aRestartedServerRecallsOnlyItsOwnArrivalAndKeepsThePreviousRing() throws IOException {
+    RingWatcher watcher = restarted("node:6200");
     RingFile.write(file, second);
     watcher.check();
-    List<Ring> old = watcher.holder().previous();
-    watcher.settledHere(List.of(second), "node:6200");
-    assertThat(watcher.holder().previous()).as("not the one that was settled").isNotEmpty();
-    watcher.settledHere(old, "node:6200");
-    watcher.check();
+    watcher.holder().arrived(watcher.holder().previous());
+    watcher.keepProgress();
 
-    assertThat(watcher.holder().previous()).isEmpty();
-    assertThat(RingWatcher.open(file).holder().previous()).isNotEmpty();
+    assertPrevious(restarted("node:6200"), first);
+    assertThat(restarted("node:6200").holder().moving()).isEmpty();
+    assertThat(restarted("node:6201").holder().moving()).isNotEmpty();
   }
 
   @Test
-  void aRestartedServerRecallsOnlyTheMoveThatItHasSettledItself() throws IOException {
+  void ringsThatAnEarlierReleaseHasForgottenStayForgotten() throws IOException {
     RingWatcher watcher = RingWatcher.open(file);
     RingFile.write(file, second);
     watcher.check();
-    watcher.settledHere(watcher.holder().previous(), "node:6200");
+    new SettledMark(file, "node:6200", first, watcher.loaded()).set();
 
     assertPrevious(restarted("node:6200"));
     assertPrevious(restarted("node:6201"), first);

@@ -188,16 +188,16 @@ public final class Cluster {
     rings.byName().values().forEach(RingWatcher::check);
   }
 
-  /// Regularly forgets previous rings that this process no longer needs. Use this only without a
-  /// proxy: a proxy uses the previous ring until the whole cluster has settled.
+  /// Lets this process's new devices vote by themselves once its own data has moved, and stores the
+  /// progress of moves. Use this only without a proxy.
   ///
   /// @param server this process's address
   @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
-  public void forgetSettled(
+  public void noteArrivals(
       ScheduledExecutorService scheduler, String server, SettledRings settled) {
     rings.byName().values().forEach(ring -> ring.recallSettled(server));
     scheduler.scheduleWithFixedDelay(
-        () -> forgetSettled(server, settled), SOON_MILLIS, SOON_MILLIS, TimeUnit.MILLISECONDS);
+        () -> noteArrivals(settled), SOON_MILLIS, SOON_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /// Regularly stores what the proxy of this process has found out about the end of a move.
@@ -210,20 +210,21 @@ public final class Cluster {
         TimeUnit.MILLISECONDS);
   }
 
-  private void forgetSettled(String server, SettledRings settled) {
+  private void noteArrivals(SettledRings settled) {
     try {
-      rings.byName().forEach((name, ring) -> forgetSettled(name, ring, server, settled));
+      rings.byName().forEach((name, ring) -> noteArrival(name, ring, settled));
     } catch (RuntimeException e) {
       LOG.error("cannot find out which rings have settled", e);
     }
   }
 
-  /// Reads the previous rings first, so that one that arrives meanwhile is not forgotten.
-  static void forgetSettled(String name, RingWatcher ring, String server, SettledRings settled) {
-    List<Ring> previous = ring.holder().previous();
-    if (!previous.isEmpty() && settled.hasSettled(name, ring.holder().current().version())) {
-      ring.settledHere(previous, server);
+  /// Reads the previous rings first, so that one that arrives meanwhile does not count.
+  static void noteArrival(String name, RingWatcher ring, SettledRings settled) {
+    List<Ring> moving = ring.holder().moving();
+    if (!moving.isEmpty() && settled.hasSettled(name, ring.holder().current().version())) {
+      ring.holder().arrived(moving);
     }
+    ring.keepProgress();
   }
 
   /// Receives newer rings; it also has the rings by name.

@@ -176,7 +176,7 @@ public final class RingPage {
         loaded.md5(),
         ring.partPower(),
         ring.devices().size(),
-        watcher.holder().previous().isEmpty()
+        watcher.holder().moving().isEmpty()
             || (known != null && known.hasSettled(name, ring.version())),
         known != null && known.isComplete(name, ring.version()));
   }

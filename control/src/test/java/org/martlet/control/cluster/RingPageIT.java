@@ -280,10 +280,11 @@ class RingPageIT {
     page.reportedBy(RingMoves.NO_DEVICES);
     assertThat(rings(storage)).contains("\"settled\":false", "\"complete\":true");
     RingWatcher watcher = inbox.rings().get("object");
-    Cluster.forgetSettled("object", watcher, "node:6200", (ring, version) -> version == 5);
-    assertThat(watcher.holder().previous()).isNotEmpty();
-    Cluster.forgetSettled("object", watcher, "node:6200", (ring, version) -> version == 6);
-    assertThat(watcher.holder().previous()).isEmpty();
+    Cluster.noteArrival("object", watcher, (ring, version) -> version == 5);
+    assertThat(watcher.holder().mayHaveNewcomers()).isTrue();
+    Cluster.noteArrival("object", watcher, (ring, version) -> version == 6);
+    assertThat(watcher.holder().mayHaveNewcomers()).isFalse();
+    assertThat(watcher.holder().previous()).as("other servers may still move data").isNotEmpty();
   }
 
   private static RingMoves of(long settled, long complete) {

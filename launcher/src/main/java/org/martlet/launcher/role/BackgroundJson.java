@@ -64,7 +64,8 @@ final class BackgroundJson {
             .toList(),
         service.hasSettled(space.toString(), version),
         service.isComplete(space.toString(), version),
-        service.mayHaveNewcomers(space));
+        service.mayHaveNewcomers(space),
+        service.previousRings(space));
   }
 
   private static boolean isShown(HoldingStatus holding, List<FragmentStatus> used) {

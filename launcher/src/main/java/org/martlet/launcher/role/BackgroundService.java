@@ -469,6 +469,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     return ring == null ? List.of() : ring.formerServers();
   }
 
+  int previousRings(Space space) {
+    RingHolder ring = rings.get(space);
+    return ring == null ? 0 : ring.previous().size();
+  }
+
   boolean mayHaveNewcomers(Space space) {
     RingHolder ring = rings.get(space);
     return ring != null && ring.mayHaveNewcomers();

@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.PreviousRings;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ownrows.OwnListings;
@@ -62,10 +64,23 @@ public final class StorageNode {
   static void start(Path directory, Cluster cluster, SharedRuntime runtime, Running running)
       throws IOException {
     BackgroundService background = startAll(directory, Optional.empty(), cluster, runtime, running);
-    cluster.forgetSettled(runtime.timer(), background.address(), background);
+    followMoves(background, cluster, runtime, running);
   }
 
-  /// The same in a process with a proxy, which needs the previous rings longer.
+  /// Keeps previous rings as long as proxies do, because their former primaries vote that long.
+  private static void followMoves(
+      BackgroundService background, Cluster cluster, SharedRuntime runtime, Running running) {
+    cluster.noteArrivals(runtime.timer(), background.address(), background);
+    running.add(
+        "previous rings",
+        PreviousRings.start(
+            cluster.view(runtime.clock()).rings(),
+            runtime.client(),
+            BackendConfig.defaults(),
+            cluster.timing()));
+  }
+
+  /// Like [#start], in a process whose proxy finds out when a move has ended.
   public static void startBesideProxy(
       Path directory, Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
     startAll(
@@ -132,7 +147,7 @@ public final class StorageNode {
             background,
             Optional.empty(),
             new BackgroundService.Services(objects.local(), null, null));
-    cluster.forgetSettled(runtime.timer(), begun.address(), begun);
+    followMoves(begun, cluster, runtime, running);
   }
 
   /// Starts only the container and account services.
@@ -153,7 +168,7 @@ public final class StorageNode {
             Optional.empty(),
             new BackgroundService.Services(
                 null, listings.localContainers(), listings.localAccounts()));
-    cluster.forgetSettled(runtime.timer(), begun.address(), begun);
+    followMoves(begun, cluster, runtime, running);
   }
 
   /// The file beside the server's own; without it, everything has its default.

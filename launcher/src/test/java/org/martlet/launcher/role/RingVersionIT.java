@@ -40,5 +40,12 @@ class RingVersionIT extends NodeCase {
 
     assertThat(replica.ringVersion(Space.CONTAINERS)).isEqualTo(7);
     assertThat(replica.ringVersion(Space.objects(1))).isOne();
+    assertThat(replica.previousRings(Space.CONTAINERS, 7)).hasValue(0);
+    assertThat(replica.previousRings(Space.CONTAINERS, 8)).isEmpty();
+
+    // The device d2 does not exist, so this move never ends.
+    writeRing("container", 8, 3, 0, 2);
+    cluster.checkRings();
+    assertThat(replica.previousRings(Space.CONTAINERS, 8)).hasValue(1);
   }
 }

@@ -55,9 +55,17 @@ final class DevicePass {
   /// @param stuck handoff partitions that need no new try
   /// @param comparing labels of the devices with which they compare now. Two passes that push to
   ///     one device would send everything twice
-  record Shared(Map<PartitionId, Stuck> stuck, Set<String> comparing, NearerSources nearer) {
+  record Shared(
+      Map<PartitionId, Stuck> stuck,
+      Set<String> comparing,
+      NearerSources nearer,
+      RestingPartitions resting) {
     Shared() {
-      this(new ConcurrentHashMap<>(), ConcurrentHashMap.newKeySet(), new NearerSources());
+      this(
+          new ConcurrentHashMap<>(),
+          ConcurrentHashMap.newKeySet(),
+          new NearerSources(),
+          new RestingPartitions());
     }
   }
 
@@ -91,6 +99,7 @@ final class DevicePass {
   private final Map<PartitionId, Stuck> stuck;
   private final Set<String> comparing;
   private final NearerSources nearer;
+  private final RestingPartitions resting;
   private final NodeWorkers nodeWorkers;
   private final InstantSource clock;
 
@@ -123,6 +132,7 @@ final class DevicePass {
     this.stuck = shared.stuck;
     this.comparing = shared.comparing;
     this.nearer = shared.nearer;
+    this.resting = shared.resting;
     this.nodeWorkers = nodeWorkers;
     this.clock = clock;
   }
@@ -136,7 +146,7 @@ final class DevicePass {
     PassPlan plan = PassPlan.of(pass.ring(), pass.self(), held);
     stuck.keySet().retainAll(held);
     giveAway(plan, step -> true);
-    // A node that has settled forgets the previous rings, which tell what copies are needed.
+    // Once all have settled, the previous rings go, which tell what copies are needed.
     boolean needsCopies = pass.full().needsCopies();
     settleIf(!needsCopies);
     SpaceExchange.Reclaim reclaimable = reclaim ? beginReclaim() : SpaceExchange.Reclaim.NOTHING;
@@ -144,10 +154,8 @@ final class DevicePass {
     settleIf(needsCopies && !lacksCopies);
     if (reclaim) {
       report.phase(Phase.RECLAIMING, 0);
-      // A former primary still votes, and has not been compared.
-      Set<PartitionId> resting = Sets.filter(held, partition -> !pass.full().isMoving(partition));
-      report.reclaimed(reclaimable.finish(cleanAmong(resting)));
-      reclaimable.finishAlone(cleanButForLost(resting));
+      report.reclaimed(reclaimable.finish(resting.among(cleanAmong(held), pass, exchange)));
+      reclaimable.finishAlone(resting.among(cleanButForLost(held), pass, exchange));
     }
     boolean ended = pass.isCurrent().getAsBoolean();
     if (ended && pass.isInRing() && routine.owesNote()) {

@@ -106,6 +106,10 @@ public final class FullPeers {
                     && Collections.disjoint(former, primariesOf(ring, hash)));
   }
 
+  int previousRings() {
+    return previous.size();
+  }
+
   /// Whether a former primary may still have data of a partition.
   boolean isMoving(PartitionId partition) {
     ObjectHash hash = Leaf.of(partition, ring.partPower()).range().first();

@@ -1,5 +1,6 @@
 package org.martlet.replicator.run;
 
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.PartitionId;
@@ -36,5 +37,11 @@ public interface Replica {
   /// The version of the ring that the device's server has; negative if it does not tell.
   default long ringVersion(Space space) throws ReplicaFault {
     return -1;
+  }
+
+  /// How many rings the device's server keeps from before this version; empty if it has another
+  /// one, or does not tell.
+  default OptionalInt previousRings(Space space, long version) throws ReplicaFault {
+    return OptionalInt.of(0);
   }
 }

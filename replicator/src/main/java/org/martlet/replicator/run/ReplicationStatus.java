@@ -28,7 +28,7 @@ public record ReplicationStatus(
   }
 
   /// Whether this node has given away all data of a space that belongs elsewhere by the ring of
-  /// this version. If so, this node no longer needs the previous ring.
+  /// this version.
   public boolean isSettled(Space space, long ringVersion) {
     return holdings.stream()
         .filter(holding -> holding.space().ring().equals(space))

@@ -17,7 +17,7 @@ import org.martlet.replicator.sweep.HandoverReports.Report;
 
 /// Collects the proof that all coded records are on their primaries by one ring.
 ///
-/// A node forgets its previous ring when its own devices are done. So new primaries may deny a
+/// A node may never have seen the previous ring, or have lost it. So new primaries may deny a
 /// record that is still on its way to them. Coded records never go to handoffs, so each device has
 /// to report only once. The proof holds for a record as long as its primaries keep their ring.
 final class HandoverProof {

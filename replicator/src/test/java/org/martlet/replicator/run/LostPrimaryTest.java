@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ class LostPrimaryTest {
   private final Set<PartitionId> clean = new HashSet<>();
   private final Set<PartitionId> alone = new HashSet<>();
   private List<Ring> previous = List.of();
+  private OptionalInt previousOfPeers = OptionalInt.of(0);
   private long ringOfPeers = RING.version();
   private Instant now = Instant.ofEpochSecond(1_700_000_000);
   private final PeerHealth health = new PeerHealth(() -> now, Duration.ofHours(1));
@@ -107,10 +109,21 @@ class LostPrimaryTest {
     silent.clear();
     List<RingDevice> four = List.of(device(0), device(1), device(2), device(3));
     previous = List.of(Ring.of(1, four, new int[][] {{0, 0}, {1, 1}, {2, 3}}, 0));
+    previousOfPeers = OptionalInt.of(1);
 
     pass();
 
     assertThat(clean).containsExactly(new PartitionId(0));
+  }
+
+  @Test
+  void aServerThatHasJoinedDuringAMoveForgetsNothingWhileItsPeersMayKnowMore() throws Exception {
+    silent.clear();
+    for (OptionalInt told : List.of(OptionalInt.of(1), OptionalInt.empty())) {
+      previousOfPeers = told;
+      pass();
+      assertThat(clean).isEmpty();
+    }
   }
 
   /// The peers differ, and fail the test if the pass goes on to compare with them.
@@ -195,6 +208,12 @@ class LostPrimaryTest {
     @Override
     public long ringVersion(Space space) {
       return ringOfPeers;
+    }
+
+    @Override
+    public OptionalInt previousRings(Space space, long version) throws ReplicaFault {
+      answer();
+      return previousOfPeers;
     }
 
     @Override

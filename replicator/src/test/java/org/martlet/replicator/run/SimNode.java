@@ -175,7 +175,7 @@ final class SimNode {
     life++;
   }
 
-  /// As a storage process, it forgets the previous ring when its own data has settled.
+  /// As earlier releases did, it forgets the previous ring when its own data has settled.
   private List<Ring> previousRings() {
     if (previous != null
         && replicator.status().isSettled(Space.objects(0), device.ring.version())) {

@@ -1,6 +1,8 @@
 package org.martlet.replicator.run.http;
 
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -161,16 +163,28 @@ public class HttpReplica implements Replica {
 
   @Override
   public long ringVersion(Space space) throws ReplicaFault {
+    return ring(space).map(ReplicationReport.RingState::version).orElse(-1L);
+  }
+
+  @Override
+  public OptionalInt previousRings(Space space, long version) throws ReplicaFault {
+    return ring(space).stream()
+        .filter(ring -> ring.version() == version)
+        .mapToInt(ReplicationReport.RingState::previous)
+        .findAny();
+  }
+
+  private Optional<ReplicationReport.RingState> ring(Space space) throws ReplicaFault {
     Response report =
         calls.send(0, Request.withoutBody("GET", ReplicationReport.ONLY_RINGS, new Headers()));
     if (!report.isSuccess()) {
       report.body().close();
-      return -1;
+      return Optional.empty();
     }
     return calls.decoded(
         report,
         MAX_REPORT,
-        answer -> answer.json(ReplicationReport.class).ring(space.ring().toString()).version());
+        answer -> Optional.of(answer.json(ReplicationReport.class).ring(space.ring().toString())));
   }
 
   private static int number(Headers headers, String name) {
