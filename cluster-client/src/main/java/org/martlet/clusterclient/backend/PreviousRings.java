@@ -39,6 +39,9 @@ import tools.jackson.core.JacksonException;
 /// it has nothing left to move. Nobody hands over a replica that is added, or that replaces a lost
 /// one: then the servers of the new ring must also have compared their data with all peers.
 ///
+/// Records that a device holds never move. They are not waited for unless reads may need them,
+/// which is judged here, because their server may lack the previous rings.
+///
 /// Then the devices of this process vote by themselves. But the rings are kept until all servers of
 /// the new ring say the same of theirs: without them, the word of a newcomer would not count, and
 /// one failure would take the majority away.
@@ -165,7 +168,8 @@ public final class PreviousRings implements AutoCloseable {
   private boolean hasSettled(String name, Ring current, List<Ring> previous) {
     Set<Endpoint> servers = servers(current);
     boolean copies = previous.stream().anyMatch(before -> needsCopies(before, current));
-    Predicate<Endpoint> isDone = server -> settled(server, name, current, copies).orElse(false);
+    Predicate<Endpoint> isDone =
+        server -> settled(server, name, current, previous, copies).orElse(false);
     if (!laps.computeIfAbsent(name, first -> new Lap()).advance(List.copyOf(servers), isDone)
         || !servers.stream().allMatch(isDone)) {
       return false;
@@ -175,7 +179,7 @@ public final class PreviousRings implements AutoCloseable {
     old.removeAll(servers);
     Set<Endpoint> silent = new HashSet<>();
     for (Endpoint server : old) {
-      Optional<Boolean> answer = settled(server, name, current, false);
+      Optional<Boolean> answer = settled(server, name, current, previous, false);
       if (answer.isEmpty()) {
         silent.add(server);
       } else if (!answer.get()) {
@@ -220,14 +224,42 @@ public final class PreviousRings implements AutoCloseable {
   /// Whether a server has moved all data of a ring; empty if it does not answer.
   ///
   /// @param compared whether it must also have compared its data with all peers
-  private Optional<Boolean> settled(Endpoint server, String name, Ring current, boolean compared) {
+  private Optional<Boolean> settled(
+      Endpoint server, String name, Ring current, List<Ring> previous, boolean compared) {
     return says(
         server,
         name,
         ring ->
-            ring.settled()
-                && (!compared || ring.complete())
-                && ring.version() == current.version());
+            ring.version() == current.version()
+                && (ring.held().isEmpty()
+                    ? ring.settled() && (!compared || ring.complete())
+                    : previous.stream()
+                        .allMatch(before -> isOutvoted(server, ring.held(), before, current))));
+  }
+
+  /// Whether each of a server's devices had no vote for what it holds, or the primaries that have
+  /// stayed were a majority. These know nothing of it.
+  private static boolean isOutvoted(
+      Endpoint server, Map<String, List<Integer>> held, Ring before, Ring current) {
+    int finer = current.partPower() - before.partPower();
+    for (Map.Entry<String, List<Integer>> holder : held.entrySet()) {
+      for (int partition : holder.getValue()) {
+        if (finer < 0 || partition < 0 || partition >= current.partitionCount()) {
+          return false;
+        }
+        List<RingDevice> former = before.primaries(new PartitionId(partition >> finer));
+        List<String> present =
+            current.primaries(new PartitionId(partition)).stream().map(BackendNode::key).toList();
+        long stayed = former.stream().map(BackendNode::key).filter(present::contains).count();
+        if (stayed <= former.size() / 2
+            && former.stream()
+                .anyMatch(
+                    one -> server(one).equals(server) && one.device().equals(holder.getKey()))) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /// Whether a server says this of a ring; empty if it does not answer. What is no whole report

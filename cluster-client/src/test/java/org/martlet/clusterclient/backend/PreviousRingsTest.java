@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
@@ -102,6 +103,25 @@ class PreviousRingsTest {
     answers(2, true, 2);
     rings.check();
     assertThat(moving.previous()).isEmpty();
+  }
+
+  /// A server that lacks the previous ring calls itself complete.
+  @ParameterizedTest
+  @CsvSource({"0, 1, false, true", "5, 4, false, true", "0, 4, false, false", "0, 4, true, false"})
+  void heldRecordsKeepAPreviousRingOnlyIfItsMajorityMayNeedThem(
+      int holder, int second, boolean complete, boolean ends) {
+    List<RingDevice> all = ringOf(6).devices();
+    moving.replace(Ring.of(0, all, new int[][] {{0}, {1}, {2}}, 2));
+    moving.settled(moving.previous());
+    moving.replace(Ring.of(1, all, new int[][] {{3, 3}, {1, second}, {2, 2}}, 3));
+    IntStream.range(0, 6).forEach(device -> answers(device, true, 3));
+    answers(
+        holder,
+        "'version': 3, 'settled': false, 'complete': %s, 'held': {'d': [1]}".formatted(complete));
+
+    rings.check();
+
+    assertThat(moving.previous().isEmpty()).isEqualTo(ends);
   }
 
   @Test

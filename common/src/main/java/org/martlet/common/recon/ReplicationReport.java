@@ -66,7 +66,7 @@ public record ReplicationReport(
   /// A server that does not know a ring has done nothing by it.
   public RingState ring(String name) {
     return rings.getOrDefault(
-        name, new RingState(-1, List.of(), List.of(), false, false, false, 0));
+        name, new RingState(-1, List.of(), List.of(), false, false, false, 0, Map.of()));
   }
 
   /// @param departed absent means none: older releases only know their former servers
@@ -77,6 +77,8 @@ public record ReplicationReport(
   ///     no: older releases have no such devices
   /// @param previous how many previous rings the process keeps; absent means none, or an older
   ///     release
+  /// @param held by device, the partitions with old records that no primary knows, if nothing else
+  ///     keeps the process from being complete; absent means none, or an older release
   public record RingState(
       long version,
       @OrEmpty List<Departed> departed,
@@ -84,7 +86,8 @@ public record ReplicationReport(
       boolean settled,
       boolean complete,
       @OrEmpty boolean newcomers,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int previous) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int previous,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty Map<String, List<Integer>> held) {}
 
   /// A [Departure], at milliseconds since 1970.
   public record Departed(long at, List<String> devices, String ip, int port, double share) {

@@ -65,7 +65,8 @@ final class BackgroundJson {
         service.hasSettled(space.toString(), version),
         service.isComplete(space.toString(), version),
         service.mayHaveNewcomers(space),
-        service.previousRings(space));
+        service.previousRings(space),
+        service.held(space, version));
   }
 
   private static boolean isShown(HoldingStatus holding, List<FragmentStatus> used) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -90,7 +91,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   private final Budget betweenRegions;
   private final NodeStorage storage;
   private final HorizonWatch horizon;
-  private final String address;
+  private final Services servers;
 
   private BackgroundService(
       Replicator replicator,
@@ -98,8 +99,8 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       Wiring wiring,
       Budget budget,
       NodeStorage storage,
-      String address) {
-    this.address = address;
+      Services servers) {
+    this.servers = servers;
     this.replicator = replicator;
     this.services = services;
     this.rings = wiring.rings;
@@ -115,15 +116,15 @@ final class BackgroundService implements AutoCloseable, RingMoves {
       @Nullable LocalServer objects,
       @Nullable LocalServer containers,
       @Nullable LocalServer accounts) {
-    /// Of the service that has a space.
-    Endpoint endpoint(Space space) {
+    /// The service that has a space.
+    LocalServer of(Space space) {
       LocalServer server =
           switch (space.kind()) {
             case OBJECTS, FRAGMENTS, BODIES -> objects;
             case CONTAINERS -> containers;
             case ACCOUNTS -> accounts;
           };
-      return Objects.requireNonNull(server).endpoint();
+      return Objects.requireNonNull(server);
     }
 
     String address() {
@@ -164,7 +165,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         new Replicator(
             replication,
             budget,
-            new HttpRootServers(wire, services::endpoint),
+            new HttpRootServers(wire, space -> services.of(space).endpoint()),
             runtime.clock(),
             runtime.metrics().registry());
     NodeStorage storage =
@@ -194,7 +195,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         wiring,
         budget,
         storage,
-        services.address());
+        services);
   }
 
   /// Builds the parts of the replicator.
@@ -479,6 +480,28 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     return ring != null && ring.mayHaveNewcomers();
   }
 
+  /// See [ReplicationStatus#held].
+  Map<String, List<Integer>> held(Space space, long version) {
+    return policies.confirmed(() -> status().held(space, version)).orElse(Map.of());
+  }
+
+  /// Whether a change may end although devices here hold records.
+  private boolean endsBesideHeld(Space space, long version) {
+    Set<String> holders = held(space, version).keySet();
+    return !holders.isEmpty()
+        && previousRings(space) == 0
+        && holders.stream().allMatch(device -> staysInUse(space, device));
+  }
+
+  /// The end of a change tells operators that they may remove any other device.
+  private boolean staysInUse(Space space, String device) {
+    RingHolder ring = rings.get(space);
+    return ring != null
+        && ring.current().devices().stream()
+            .filter(servers.of(space).named(device))
+            .anyMatch(own -> own.weight() > 0);
+  }
+
   /// A ring whose devices all belong to other processes is always settled here.
   @Override
   public boolean hasSettled(String ring, long version) {
@@ -489,12 +512,16 @@ final class BackgroundService implements AutoCloseable, RingMoves {
   @Override
   public boolean isComplete(String ring, long version) {
     return policies.confirms(
-        () -> spacesOf(ring).allMatch(space -> status().isComplete(space, version)));
+        () ->
+            spacesOf(ring)
+                .allMatch(
+                    space ->
+                        status().isComplete(space, version) || endsBesideHeld(space, version)));
   }
 
   /// The address of this process's first service.
   String address() {
-    return address;
+    return servers.address();
   }
 
   private Stream<Space> spacesOf(String ring) {

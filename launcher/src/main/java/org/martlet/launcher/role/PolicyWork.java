@@ -1,8 +1,10 @@
 package org.martlet.launcher.role;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.control.device.DeviceWork;
 
@@ -22,10 +24,15 @@ final class PolicyWork {
   /// Asks a question about the work. It is false while the work of a device begins again: a device
   /// that reports nothing would count as done.
   boolean confirms(BooleanSupplier question) {
+    return confirmed(question::getAsBoolean).orElse(false);
+  }
+
+  /// The same for any answer, which is then empty.
+  <T> Optional<T> confirmed(Supplier<T> question) {
     int count = policies.all().size();
     return known.values().stream().allMatch(had -> had == count)
-        && question.getAsBoolean()
-        && count == policies.all().size();
+        ? Optional.of(question.get()).filter(any -> count == policies.all().size())
+        : Optional.empty();
   }
 
   /// @param work reads the policies when it begins

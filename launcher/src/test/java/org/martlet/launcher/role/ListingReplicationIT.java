@@ -256,7 +256,7 @@ class ListingReplicationIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whatIsHeldHoldsARingUpOnlyIfAMajorityMayHaveHadIt(boolean isWhole) throws Exception {
+  void aHandoverTellsThatOnlyHeldDataIsLeft(boolean isWhole) throws Exception {
     deleteWithoutTheSecond();
     forgetOnTheFirst();
     if (isWhole) {
@@ -264,11 +264,10 @@ class ListingReplicationIT {
       first = new ListingNode(directory.resolve("without it"), ListingRings.EVERYWHERE);
     }
 
-    assertThat(handOver(ring()).isParked()).as("one of two primaries").isFalse();
-    Handover ofAHandoff = handOver(Ring.of(0, ring().devices(), new int[][] {{0}}, 1));
+    Handover handover = handOver(ring());
 
-    assertThat(ofAHandoff.isParked()).isTrue();
-    assertThat(ofAHandoff.held()).isOne();
+    assertThat(handover.onlyHolds()).isTrue();
+    assertThat(handover.held()).isOne();
     assertThat(first.send("GET", PATH, new byte[0]).body()).doesNotContain("object-00000001");
     assertThat(head(second, "X-Container-Object-Count")).isEqualTo("2");
   }

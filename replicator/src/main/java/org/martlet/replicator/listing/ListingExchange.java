@@ -141,7 +141,7 @@ public final class ListingExchange implements SpaceExchange {
       OfferedRows offer = OfferedRows.of(pass, local, listing, ours.get(), primaries, peers);
       if (offer.isUnknown()) {
         return primaries.stream().allMatch(pass::mayAsk)
-            ? held(offer.mayStay(listing))
+            ? held(!offer.lacksAnswer())
             : new Handover(0, 1, 1, 0);
       }
       boolean all = true;
@@ -160,7 +160,7 @@ public final class ListingExchange implements SpaceExchange {
         return new Handover(0, 1, allThatAnswer && full.isEmpty() ? 1 : 0, 0);
       }
       if (offer.holdsRows()) {
-        return held(offer.mayStay(listing) && pass.full().mayWait(listing, full));
+        return held(!offer.lacksAnswer() && pass.full().mayWait(listing, full));
       }
       if (!full.isEmpty()) {
         boolean mayWait = pass.full().mayWait(listing, full);
@@ -180,8 +180,8 @@ public final class ListingExchange implements SpaceExchange {
     return new Handover(0, 1, 0);
   }
 
-  private static Handover held(boolean mayStay) {
-    return new Handover(0, 0, 0, 1, mayStay ? 1 : 0);
+  private static Handover held(boolean isRestHandedOver) {
+    return new Handover(0, isRestHandedOver ? 0 : 1, 1);
   }
 
   /// @return `SAME` if the primary has all of it

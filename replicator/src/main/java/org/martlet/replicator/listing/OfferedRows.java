@@ -96,9 +96,9 @@ final class OfferedRows implements ListingRows {
     return isUnknown;
   }
 
-  /// Whether a ring may settle without what is held back.
-  boolean mayStay(ObjectHash listing) {
-    return !lacksAnswer && pass.full().mayHold(listing);
+  /// Whether a primary that has failed may know what is held back.
+  boolean lacksAnswer() {
+    return lacksAnswer;
   }
 
   /// Whether an exchange has gone without a row.

@@ -87,6 +87,9 @@ final class DevicePass {
     /// A partition stays here only for silent primaries, which are no majority.
     default void delivered() {}
 
+    /// A partition stays here only for records that are held.
+    default void holds(PartitionId partition) {}
+
     /// The pass has tried to hand over everything that a ring places elsewhere.
     default void settled() {}
 
@@ -250,6 +253,9 @@ final class DevicePass {
       }
       unreached.addAll(silent);
       report.gaveAway(handover);
+      if (handover.onlyHolds()) {
+        report.holds(partition);
+      }
     }
     report.partitionsDone(1);
   }

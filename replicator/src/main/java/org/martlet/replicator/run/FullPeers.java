@@ -84,18 +84,6 @@ public final class FullPeers {
                     holders > 0 && former.containsAll(labels) && former.size() <= primaries + 1);
   }
 
-  /// Whether a ring may settle while the local device holds old data that no primary knows. It may
-  /// if the device had no vote, or if the primaries that have stayed outvote it.
-  public boolean mayHold(ObjectHash hash) {
-    Set<String> present = primariesOf(ring, hash);
-    return !isLeaving()
-        && previous.stream()
-            .map(before -> primariesOf(before, hash))
-            .filter(former -> !Collections.disjoint(former, selfLabels))
-            .allMatch(
-                former -> former.stream().filter(present::contains).count() > former.size() / 2);
-  }
-
   /// Whether a new ring has replaced the local device together with all other primaries.
   public boolean haveAllLeft(ObjectHash hash) {
     return previous.stream()

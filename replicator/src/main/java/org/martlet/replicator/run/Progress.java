@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.PartitionId;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
@@ -64,6 +66,8 @@ public final class Progress implements DevicePass.Report {
   private boolean settled;
   private int deliveredPartitions;
   private boolean delivered;
+  private final Set<Integer> heldInPass = new TreeSet<>();
+  private List<Integer> held = List.of();
   private boolean complete;
   private boolean knowsAll;
 
@@ -100,7 +104,7 @@ public final class Progress implements DevicePass.Report {
 
   /// Whether the passes with this ring have reached every peer, and moved all that it moves.
   public synchronized boolean isDoneWithRing() {
-    return settled && complete && otherRings.isEmpty();
+    return (settled || !held.isEmpty()) && complete && otherRings.isEmpty();
   }
 
   /// Notes what the local device said at the end of a pass ([Replica#inTouch]).
@@ -138,6 +142,7 @@ public final class Progress implements DevicePass.Report {
     delivered &= ring.version() == ringVersion;
     complete &= ring.version() == ringVersion;
     filling &= ring.version() == ringVersion;
+    held = ring.version() == ringVersion ? held : List.of();
     ringVersion = ring.version();
   }
 
@@ -162,6 +167,7 @@ public final class Progress implements DevicePass.Report {
     settled &= partitions == 0 || parkedPartitions > 0;
     parkedPartitions = 0;
     deliveredPartitions = 0;
+    heldInPass.clear();
   }
 
   @Override
@@ -178,10 +184,19 @@ public final class Progress implements DevicePass.Report {
   }
 
   @Override
+  public synchronized void holds(PartitionId partition) {
+    heldInPass.add(partition.value());
+  }
+
+  @Override
   public synchronized void settled() {
     delivered =
         deliveredPartitions > 0 && handoffPartitions == parkedPartitions + deliveredPartitions;
     settled = handoffPartitions == parkedPartitions;
+    held =
+        handoffPartitions == parkedPartitions + heldInPass.size()
+            ? List.copyOf(heldInPass)
+            : List.of();
   }
 
   @Override
@@ -233,7 +248,7 @@ public final class Progress implements DevicePass.Report {
             down),
         new Moved(objects, bytes, phase == Phase.IDLE ? lastRate : rate(now)),
         new Backlog(handoffPartitions, handoffsKept, handoffsHeld, tombstonesKept),
-        new RingState(ringVersion, settled, complete && !filling, settled || delivered),
+        new RingState(ringVersion, settled, complete && !filling, settled || delivered, held),
         faults.entrySet().stream()
             .map(
                 entry ->

@@ -3,7 +3,9 @@ package org.martlet.replicator.run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.martlet.common.recon.ReplicationReport.Backlog;
 import org.martlet.common.recon.ReplicationReport.PeerDown;
 import org.martlet.common.recon.ReplicationReport.PeerFault;
@@ -43,6 +45,26 @@ public record ReplicationStatus(
         && holdings.stream()
             .filter(holding -> holding.space().ring().equals(space))
             .allMatch(holding -> holding.ring().complete());
+  }
+
+  /// The partitions with held records by device, if nothing else keeps this node from being
+  /// [complete][#isComplete].
+  public Map<String, List<Integer>> held(Space space, long ringVersion) {
+    Map<String, List<Integer>> held = new TreeMap<>();
+    for (HoldingStatus holding : holdings) {
+      RingState ring = holding.ring();
+      if (holding.space().ring().equals(space)) {
+        if (ring.version() != ringVersion
+            || !ring.complete()
+            || (!ring.settled() && ring.held().isEmpty())) {
+          return Map.of();
+        }
+        if (!ring.settled()) {
+          held.put(holding.device(), ring.held());
+        }
+      }
+    }
+    return held;
   }
 
   /// The present phase of a pass.
@@ -103,5 +125,7 @@ public record ReplicationStatus(
   ///     same ring; and whether this device has its vote
   /// @param delivered whether it has settled, or only keeps copies of what all primaries have but
   ///     for silent ones, which are no majority
-  public record RingState(long version, boolean settled, boolean complete, boolean delivered) {}
+  /// @param held the partitions with held records, if nothing else keeps it from settling
+  public record RingState(
+      long version, boolean settled, boolean complete, boolean delivered, List<Integer> held) {}
 }

@@ -73,7 +73,7 @@ public interface SpaceExchange {
   /// @param silent how many of those kept wait only for primaries that do not answer: until these
   ///     are back, nothing can be done
   /// @param held past the reclaim age and unknown to every primary: an operator must look at them
-  /// @param parked how many of those kept or held may stay while a ring settles: see [FullPeers]
+  /// @param parked how many of those kept may stay while a ring settles: see [FullPeers]
   record Handover(long forgotten, long kept, long silent, long held, long parked) {
     public static final Handover NOTHING = new Handover(0, 0, 0, 0);
 
@@ -106,6 +106,11 @@ public interface SpaceExchange {
     /// Whether something is left, but no change of the ring has to wait for it.
     public boolean isParked() {
       return parked > 0 && parked == kept + held;
+    }
+
+    /// Whether held records are all that a change of the ring might wait for.
+    public boolean onlyHolds() {
+      return held > 0 && kept == parked;
     }
 
     public boolean isComplete() {

@@ -1,5 +1,6 @@
 package org.martlet.replicator.sweep;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +16,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.replicator.sweep.HandoverReports.Report;
 
-/// Collects the proof that all coded records are on their primaries by one ring.
+/// Collects the proof that all coded records are on their primaries by one ring, or on [#holders].
 ///
 /// A node may never have seen the previous ring, or have lost it. So new primaries may deny a
 /// record that is still on its way to them. Coded records never go to handoffs, so each device has
@@ -35,6 +36,7 @@ final class HandoverProof {
   private final Map<Endpoint, Set<String>> awaited = new LinkedHashMap<>();
 
   private final Set<Endpoint> done = new HashSet<>();
+  private final Set<RingDevice> holders = new HashSet<>();
 
   /// When a server that has left the ring was first named, or last heard.
   private final Map<Endpoint, Long> former = new HashMap<>();
@@ -50,16 +52,17 @@ final class HandoverProof {
     this.nanos = nanos;
     this.began = nanos.getAsLong();
     for (RingDevice device : ring.devices()) {
-      awaited
-          .computeIfAbsent(
-              new Endpoint(device.replicationIp(), device.replicationPort()),
-              server -> new HashSet<>())
-          .add(device.device());
+      awaited.computeIfAbsent(serverOf(device), server -> new HashSet<>()).add(device.device());
     }
   }
 
   boolean isOf(Ring other) {
     return ring.equals(other);
+  }
+
+  /// The devices of the ring that hold old records, and will not hand them over.
+  Set<RingDevice> holders() {
+    return holders;
   }
 
   /// No report is older.
@@ -97,8 +100,19 @@ final class HandoverProof {
         former.put(other, now);
       }
     }
-    return said.get().unsettled().isEmpty()
-        && said.get().settled().containsAll(awaited.getOrDefault(server, Set.of()));
+    Set<String> devices = awaited.getOrDefault(server, Set.of());
+    Set<String> holding = Sets.intersection(said.get().holders(), devices);
+    for (String name : holding) {
+      ring.devices().stream()
+          .filter(one -> one.device().equals(name) && serverOf(one).equals(server))
+          .forEach(holders::add);
+    }
+    return holding.containsAll(said.get().unsettled())
+        && Sets.union(said.get().settled(), holding).containsAll(devices);
+  }
+
+  private static Endpoint serverOf(RingDevice one) {
+    return new Endpoint(one.replicationIp(), one.replicationPort());
   }
 
   private Optional<Report> report(HandoverReports source, Endpoint server, long now) {

@@ -15,6 +15,7 @@ public interface HandoverReports {
   /// @param isComplete whether its devices have also compared their data with all peers
   /// @param delivered those of `unsettled` that only keep copies for a silent minority of primaries
   /// @param departed the departures from its ring that may still matter
+  /// @param holders those of `unsettled` that only keep old records which no primary knows
   record Report(
       long version,
       Set<String> settled,
@@ -22,7 +23,19 @@ public interface HandoverReports {
       Set<Endpoint> formerServers,
       boolean isComplete,
       Set<String> delivered,
-      List<Departure> departed) {
+      List<Departure> departed,
+      Set<String> holders) {
+    public Report(
+        long version,
+        Set<String> settled,
+        Set<String> unsettled,
+        Set<Endpoint> formerServers,
+        boolean isComplete,
+        Set<String> delivered,
+        List<Departure> departed) {
+      this(version, settled, unsettled, formerServers, isComplete, delivered, departed, Set.of());
+    }
+
     public Report(
         long version,
         Set<String> settled,

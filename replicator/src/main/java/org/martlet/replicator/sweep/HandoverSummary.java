@@ -105,6 +105,9 @@ public record HandoverSummary(
   }
 
   private static char letterOf(Report said, Set<String> devices) {
+    if (!said.holders().isEmpty()) {
+      return ASK;
+    }
     if (said.unsettled().isEmpty() && said.settled().containsAll(devices)) {
       return said.isComplete() ? COMPLETE : SETTLED;
     }

@@ -1,10 +1,12 @@
 package org.martlet.replicator.sweep;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.fragment.BodyReferences;
 import org.martlet.common.fragment.BodyReferences.Question;
 import org.martlet.common.fragment.BodyReferences.Verdict;
@@ -15,7 +17,7 @@ import org.martlet.common.ring.RingDevice;
 ///
 /// @param ring of the record, with no data moving on this node
 /// @param handover present if it was complete before the first question
-/// @param heard lacks the primaries that have not responded
+/// @param heard lacks the devices that have not responded
 record Hearing(
     Suspect suspect,
     Ring ring,
@@ -35,6 +37,12 @@ record Hearing(
 
   List<RingDevice> primaries() {
     return ring.primaries(ring.partition(suspect.name().hash()));
+  }
+
+  /// The other devices that may have the record. They can name a body, but never deny it.
+  Set<RingDevice> holders() {
+    return Sets.difference(
+        handover.map(HandoverProof::holders).orElse(Set.of()), Set.copyOf(primaries()));
   }
 
   Question question() {
@@ -60,6 +68,7 @@ record Hearing(
   /// missed a ring that came and went.
   boolean isHandedOver() {
     return handover.isPresent()
+        && heard.keySet().containsAll(holders())
         && heard.values().stream()
             .allMatch(said -> said.ringAge().compareTo(handover.get().age()) >= 0);
   }

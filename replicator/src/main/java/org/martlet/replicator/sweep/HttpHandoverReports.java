@@ -59,7 +59,8 @@ public record HttpHandoverReports(CallEnvironment wire) implements HandoverRepor
           former,
           current.complete(),
           delivered,
-          current.departed().stream().map(ReplicationReport.Departed::departure).toList());
+          current.departed().stream().map(ReplicationReport.Departed::departure).toList(),
+          current.held().keySet());
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not the JSON of replication", e);
     }

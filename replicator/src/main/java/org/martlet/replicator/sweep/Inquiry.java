@@ -76,10 +76,13 @@ final class Inquiry {
       }
     }
     // Most bodies are named, and one primary is enough to learn that.
-    ask(hearings, primaries -> primaries.stream().limit(1));
+    ask(hearings, each -> each.primaries().stream().limit(1));
     ask(
         hearings.stream().filter(each -> !each.isNamed()).toList(),
-        primaries -> primaries.stream().skip(1));
+        each -> each.primaries().stream().skip(1));
+    ask(
+        hearings.stream().filter(each -> !each.isNamed() && !each.isReplaced()).toList(),
+        each -> each.holders().stream());
     for (Hearing each : hearings) {
       if (restingRing(each.suspect().recordPolicy()).equals(Optional.of(each.ring()))) {
         found.put(each.suspect(), rule.judge(each, now));
@@ -102,17 +105,17 @@ final class Inquiry {
         .map(RingHolder::current);
   }
 
-  private void ask(List<Hearing> hearings, Function<List<RingDevice>, Stream<RingDevice>> whom) {
+  private void ask(List<Hearing> hearings, Function<Hearing, Stream<RingDevice>> whom) {
     SetMultimap<RingDevice, Question> questions = LinkedHashMultimap.create();
     for (Hearing each : hearings) {
-      whom.apply(each.primaries()).forEach(device -> questions.put(device, each.question()));
+      whom.apply(each).forEach(device -> questions.put(device, each.question()));
     }
     Table<RingDevice, Question, Testimony> said = batches.send(questions, this::testimonies);
     for (Hearing each : hearings) {
-      for (RingDevice primary : each.primaries()) {
-        Testimony testimony = said.get(primary, each.question());
+      for (RingDevice device : whom.apply(each).toList()) {
+        Testimony testimony = said.get(device, each.question());
         if (testimony != null) {
-          each.heard().put(primary, testimony);
+          each.heard().put(device, testimony);
         }
       }
     }

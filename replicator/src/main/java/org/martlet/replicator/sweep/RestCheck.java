@@ -102,7 +102,7 @@ final class RestCheck {
     if (source.isEmpty()) {
       return;
     }
-    Poll poll = new Poll(ring, source.get());
+    Poll poll = new Poll(ring, source.get(), rings.previous().isEmpty());
     holdUp = Optional.empty();
     if (rings.hasRested() && !poll.haveAllCompared()) {
       return;
@@ -136,6 +136,7 @@ final class RestCheck {
   private final class Poll {
     private final Ring ring;
     private final HandoverReports source;
+    private final boolean hasMoveEnded;
     private final Map<Endpoint, Optional<Report>> reports = new HashMap<>();
     private final List<Endpoint> behind = new ArrayList<>();
     private final Set<Endpoint> silent = new LinkedHashSet<>();
@@ -148,7 +149,8 @@ final class RestCheck {
     /// No less than the part of any partition's replicas that devices have which are not done.
     private double share;
 
-    Poll(Ring ring, HandoverReports source) {
+    Poll(Ring ring, HandoverReports source, boolean hasMoveEnded) {
+      this.hasMoveEnded = hasMoveEnded;
       this.source = source;
       this.ring = ring;
     }
@@ -214,7 +216,8 @@ final class RestCheck {
       Endpoint server = new Endpoint(any.replicationIp(), any.replicationPort());
       Set<RingDevice> open =
           devices.stream()
-              .filter(device -> !isDone(server, device.device()))
+              .filter(
+                  device -> !isDone(server, device.device()) && !onlyHolds(server, device.device()))
               .collect(Collectors.toSet());
       isComplete &= hasCompared(server) && open.isEmpty();
       noteIfSilent(server, open.stream().map(RingDevice::device).toList());
@@ -255,6 +258,12 @@ final class RestCheck {
             .ifPresent(said -> done.putAll(server, Sets.union(said.settled(), said.delivered())));
       }
       return done.containsEntry(server, device);
+    }
+
+    /// A [Hearing] asks such a device itself.
+    private boolean onlyHolds(Endpoint server, String device) {
+      return hasMoveEnded
+          && current(server).filter(said -> said.holders().contains(device)).isPresent();
     }
 
     private Optional<Report> current(Endpoint server) {

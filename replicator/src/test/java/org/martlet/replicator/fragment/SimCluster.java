@@ -179,7 +179,8 @@ final class SimCluster {
       assertThat(node.fragments.openReads).as("open reads of %s", node).isZero();
       assertThat(node.status().left()).as("work of %s", node).isZero();
       assertThat(node.ringState())
-          .isEqualTo(new ReplicationStatus.RingState(bodyRing.version(), true, true, true));
+          .isEqualTo(
+              new ReplicationStatus.RingState(bodyRing.version(), true, true, true, List.of()));
     }
   }
 }

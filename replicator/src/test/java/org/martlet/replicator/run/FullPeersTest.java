@@ -47,15 +47,6 @@ class FullPeersTest {
   }
 
   @Test
-  void heldDataMayStayOnlyOnADeviceThatIsOutvotedAndRemains() {
-    Ring before = ring(5, 0, 1, 2);
-    assertThat(peers(ring(5, 3, 1, 2), before).mayHold(HASH)).isTrue();
-    assertThat(peers(ring(5, 3, 4, 2), before).mayHold(HASH)).as("two have left").isFalse();
-    FullPeers removed = new FullPeers(before, Pass.NOWHERE, List.of(), Set.of());
-    assertThat(removed.mayHold(HASH)).isFalse();
-  }
-
-  @Test
   void aLostReplicaMustReachAMajority() {
     FullPeers lost = peers(ring(3, 0, 1, 2), ring(4, 0, 1, 3));
 

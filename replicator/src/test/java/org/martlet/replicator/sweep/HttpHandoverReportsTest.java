@@ -53,6 +53,11 @@ final class HttpHandoverReportsTest {
   }
 
   @Test
+  void aReportTellsOfDevicesThatOnlyHold() {
+    assertThat(read(report(", 'held': {'a': [7]}")).holders()).containsExactly("a");
+  }
+
+  @Test
   void aReportTellsOfDeparturesAndOfDevicesThatWaitOnlyForTheSilent() {
     String json =
         report(

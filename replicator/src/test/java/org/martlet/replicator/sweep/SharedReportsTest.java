@@ -160,6 +160,8 @@ class SharedReportsTest implements HandoverReports {
     List<Report> kinds =
         List.of(
             MOVING,
+            new Report(
+                2, Set.of(), Set.of("d1"), Set.of(), true, Set.of(), List.of(), Set.of("d1")),
             new Report(1, Set.of("d1"), Set.of(), Set.of()),
             new Report(2, Set.of(), Set.of(), Set.of()),
             new Report(2, Set.of("d1"), Set.of(), Set.of(), false),

@@ -1,0 +1,112 @@
+package org.martlet.launcher.role;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.martlet.background.backend.Place;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.Md5;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.Transfer;
+import org.martlet.common.protocol.Versioning;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingFile;
+import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.ring.RingLook;
+
+/// Rings move all names away from `d2`, which alone has an old object.
+@Tag("repair")
+class HeldRecordsIT extends NodeCase {
+  private static final Timestamp OLD = Timestamp.of(Instant.now().minus(Duration.ofDays(30)));
+
+  HeldRecordsIT() {
+    super("");
+  }
+
+  @Override
+  void adapt() throws Exception {
+    createDevice("d2");
+    createDevice("d3");
+    writeRing("object", 1, 4, 0, 1, 3);
+  }
+
+  @Test
+  void aChangeEndsBesideAHeldObjectButItsDiskCannotLeave() throws Exception {
+    send("PUT", "/AUTH_test/c", "");
+    RingDevice holder = ring().current().devices().get(2);
+    DeviceCommand put =
+        new DeviceCommand.Put(
+            Versioning.NEVER,
+            Optional.empty(),
+            Headers.of("Content-Type", "text/plain"),
+            Map.of(),
+            Transfer.plain(Md5.hex(new byte[1])),
+            Optional.empty());
+    changeOn(holder, place("held"), put.at(OLD), Body.of(new byte[1]));
+
+    moveAway(2, 1);
+    Waiting.await("the end of the change", this::hasEnded);
+
+    moveAway(3, 0);
+    for (RingDevice device : place("deleted").primaries()) {
+      changeOn(device, place("deleted"), new DeviceCommand.Delete(Versioning.NEVER).at(OLD));
+    }
+    assertThat(hasEnded()).as("with a disk that is being emptied").isFalse();
+    stopServers();
+    startServers();
+    Waiting.await("the purge", () -> head(place("deleted")).data().equals(Timestamp.ZERO));
+
+    assertThat(request("GET", "/v1/AUTH_test/c/held", "").statusCode()).isEqualTo(404);
+    assertThat(devices.head(holder, place("held")).isLive()).isTrue();
+  }
+
+  private void moveAway(int version, int weight) throws Exception {
+    stopServers();
+    List<RingDevice> all = new ArrayList<>(ring().current().devices());
+    RingDevice holder = all.get(2);
+    all.set(2, RingDevice.of(holder.id(), 1, 2, holder.ip(), holder.port(), "d2", weight));
+    Path previous = root.resolve("object.ring.gz.previous");
+    RingFile.write(previous, Ring.of(1, all, new int[][] {{0, 0}, {1, 1}, {2, 2}}, version - 1));
+    RingFile.write(
+        root.resolve("object.ring.gz"),
+        Ring.of(1, all, new int[][] {{0, 0}, {1, 1}, {3, 3}}, version));
+    startServers();
+    Waiting.await("the end of the previous ring", () -> !Files.exists(previous));
+  }
+
+  /// As `martlet cluster apply` and `martlet ring wait` see it.
+  private boolean hasEnded() {
+    RingDevice any = ring().current().devices().getFirst();
+    return RingLook.at(
+            NodeClient.over(runtime.client(), cluster, Duration.ofMinutes(1)),
+            List.of(new Endpoint(any.ip(), any.port())),
+            List.of(),
+            Map.of("object", ring().current()))
+        .done();
+  }
+
+  private RingHolder ring() {
+    return cluster.objectRing(cluster.policies().byDefault());
+  }
+
+  private Place place(String name) throws ReplicaFault {
+    return devices.place(ObjectPath.object("AUTH_test", "c", name), 0);
+  }
+}
