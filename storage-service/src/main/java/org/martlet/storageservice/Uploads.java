@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.martlet.clusterclient.parts.ManifestWrite;
 import org.martlet.clusterclient.parts.PartList;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Conditions;
@@ -21,7 +22,9 @@ import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Caller;
@@ -235,6 +238,7 @@ public final class Uploads {
         EtagCondition.bound(condition, objects, access, caller, upload.path());
     caller.concerns(container.policy());
     Caller inner = new FollowUp(caller);
+    Timestamp deadline = ManifestWrite.deadline(clock.next());
     int last = Collections.max(etags.keySet());
     Predicate<UploadedPart> isLargeEnough = part -> part.size() >= least || part.number() == last;
     Map<Integer, UploadParts.Recorded> found =
@@ -257,6 +261,7 @@ public final class Uploads {
     }
     Headers attributes = ofWhole(upload, found.values(), size);
     summary.apply(listed).forEach(attributes::set);
+    attributes.set(BackendHeaders.COMMIT_BY, deadline.internal());
     String etag = etag(List.copyOf(etags.values()));
     NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);
     Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.background.backend.Backends;
@@ -14,6 +15,8 @@ import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Workers;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.common.http.Headers;
+import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
@@ -23,6 +26,7 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
@@ -143,13 +147,31 @@ final class ClusterParts implements PartStore {
   }
 
   private void remove(LedgerMark mark, Part part) throws ReplicaFault {
-    ObjectPath in = mark.parts();
-    ObjectPath path = ObjectPath.object(in.account(), String.valueOf(in.container()), part.name());
-    DeviceChange deletion =
+    tell(
+        mark,
+        part.name(),
         new DeviceCommand.Delete(Versioning.NEVER)
-            .at(timestamps.nextAfter(part.written().nextTick()));
-    if (!cluster.tell(backends.place(path, mark.partsPolicy()), deletion)) {
-      throw Majorities.unavailable(path, "too few of its replicas take the deletion");
+            .at(timestamps.nextAfter(part.written().nextTick())));
+  }
+
+  @Override
+  public void addPlaceholder(LedgerMark mark) throws ReplicaFault {
+    DeviceCommand empty =
+        new DeviceCommand.Put(
+            Versioning.NEVER,
+            Optional.empty(),
+            Headers.of("Content-Type", "application/octet-stream"),
+            Map.of(),
+            Transfer.plain(Md5.hex(new byte[0])),
+            Optional.empty());
+    tell(mark, mark.upload() + "/ledger", empty.at(timestamps.next()));
+  }
+
+  private void tell(LedgerMark mark, String name, DeviceChange change) throws ReplicaFault {
+    ObjectPath in = mark.parts();
+    ObjectPath path = ObjectPath.object(in.account(), String.valueOf(in.container()), name);
+    if (!cluster.tell(backends.place(path, mark.partsPolicy()), change)) {
+      throw Majorities.unavailable(path, "too few of its replicas take the change");
     }
   }
 }

@@ -58,7 +58,9 @@ final class PartRelease {
   }
 
   /// The first step: brings the ledger up to date.
-  Verdict judge(LedgerMark mark) throws ReplicaFault {
+  ///
+  /// @param noted a record whose end a device has noted
+  Verdict judge(LedgerMark mark, Ledger.Name noted) throws ReplicaFault {
     Ledger seen = look(mark);
     if (seen == Ledger.Final.CLOSED) {
       return store.list(mark, "").isEmpty()
@@ -66,6 +68,7 @@ final class PartRelease {
           : verdict(mark, fix(mark, it -> it), List.of());
     }
     if (!(seen instanceof Open open)) {
+      leaveToScan(mark, seen, noted);
       return Verdict.NOTHING;
     }
     Optional<PartStore.Shown> record =
@@ -88,6 +91,18 @@ final class PartRelease {
       return new Verdict(Optional.empty(), 0, awaitsWriter(open, arrived));
     }
     return verdict(mark, fix(mark, ledger -> ledger.without(gone, hasEnded)), arrived);
+  }
+
+  /// Only the scan closes a ledger that is abandoned, or is created after the end of its upload,
+  /// and it finds ledgers by their parts. If the noted record is forgotten, so was the ledger.
+  private void leaveToScan(LedgerMark mark, Ledger seen, Ledger.Name noted) throws ReplicaFault {
+    boolean mayExist =
+        seen == Ledger.Final.ABANDONED
+            || (UploadNames.containerOfUploads(noted.path()).isPresent()
+                && store.show(noted, VersionId.NULL).written().isAfter(Timestamp.ZERO));
+    if (mayExist && store.list(mark, "").isEmpty()) {
+      store.addPlaceholder(mark);
+    }
   }
 
   private Ledger look(LedgerMark mark) throws ReplicaFault {

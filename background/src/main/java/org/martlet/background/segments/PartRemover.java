@@ -225,7 +225,7 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
     byVerdict.forEach(
         (verdict, same) -> {
           try {
-            Optional<Verdict> next = step(mark, verdict, names);
+            Optional<Verdict> next = step(mark, same.getFirst().note.record(), verdict, names);
             for (Job job : same) {
               job.verdict = next.orElse(Verdict.NOTHING);
               job.isDone = next.isEmpty();
@@ -241,10 +241,11 @@ public final class PartRemover extends DeviceService<DeviceQueue<PartNote>> {
   }
 
   /// @return the verdict for the next step; empty if the work is done
-  private Optional<Verdict> step(LedgerMark mark, Verdict before, Set<Ledger.Name> names)
+  private Optional<Verdict> step(
+      LedgerMark mark, Ledger.Name noted, Verdict before, Set<Ledger.Name> names)
       throws ReplicaFault {
     if (before.fixed().isEmpty()) {
-      return Optional.of(release.judge(mark)).filter(next -> !next.equals(Verdict.NOTHING));
+      return Optional.of(release.judge(mark, noted)).filter(next -> !next.equals(Verdict.NOTHING));
     }
     return switch (release.free(mark, before.fixed().get(), names)) {
       case Freed.Held held -> Optional.of(before);

@@ -44,4 +44,7 @@ interface PartStore {
 
   /// Returns when a majority has deleted each.
   void remove(LedgerMark mark, List<Part> parts) throws ReplicaFault;
+
+  /// Stores an empty object among the parts of an upload.
+  void addPlaceholder(LedgerMark mark) throws ReplicaFault;
 }

@@ -1,5 +1,7 @@
 package org.martlet.background.segments;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +9,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Majorities;
+import org.martlet.background.backend.Place;
+import org.martlet.clusterclient.backend.BackendNode;
+import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.model.ObjectPath;
@@ -16,6 +21,7 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.ring.RingDevice;
 
 /// The ledgers of the uploads whose parts a scan has found. Where there is one, it has the last
 /// word: parts go only after it has been closed, unless it was abandoned.
@@ -23,6 +29,9 @@ import org.martlet.common.protocol.VersionId;
 /// - Source: `docs/internals/part-removal.md`, "The scan".
 /// - Threads: any; blocks.
 final class ScannedLedgers {
+  /// Three times as many as proxies try by default.
+  private static final int HANDOFFS_PER_REPLICA = 3;
+
   private final Backends backends;
   private final Majorities cluster;
   private final Ledgers ledgers;
@@ -101,11 +110,44 @@ final class ScannedLedgers {
     }
     for (Ledger.Holder holder : open.holders()) {
       ObjectHead head = cluster.agreed(holder.name(), holder.written().version()).head();
-      if (head.isLive() && seen.mark.upload().equals(head.attributes().get(Attributes.UPLOAD_ID))) {
+      if (isManifest(head, seen.mark)) {
         return true;
       }
-      if (holder.written().at().isAfter(head.data()) && PartRelease.isRecent(holder, clock)) {
+      if (holder.written().at().isAfter(head.data())
+          && (PartRelease.isRecent(holder, clock) || maySpread(holder, seen.mark))) {
         return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isManifest(ObjectHead head, LedgerMark mark) {
+    return head.isLive() && mark.upload().equals(head.attributes().get(Attributes.UPLOAD_ID));
+  }
+
+  /// Whether a single device may have taken a manifest before its deadline. Handoffs pass their
+  /// copies on to primaries, so they are asked first.
+  private boolean maySpread(Ledger.Holder holder, LedgerMark mark) throws ReplicaFault {
+    Place place =
+        backends.place(holder.name().path(), holder.name().policy()).of(holder.written().version());
+    Placement placement = place.placement();
+    for (RingDevice device :
+        Iterables.concat(
+            Iterables.limit(
+                placement.ring().handoffs(placement.partition()),
+                HANDOFFS_PER_REPLICA * placement.replicas()),
+            Lists.transform(placement.members(), BackendNode::device))) {
+      try {
+        if (isManifest(backends.head(device, place), mark)) {
+          return true;
+        }
+      } catch (ReplicaFault silent) {
+        if (silent.kind() == ReplicaFault.Kind.STOPPED) {
+          throw silent;
+        }
+        if (holder.entered().isAfter(backends.cluster().reclaimedBefore())) {
+          return true;
+        }
       }
     }
     return false;

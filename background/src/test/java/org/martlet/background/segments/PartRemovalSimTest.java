@@ -114,7 +114,7 @@ class PartRemovalSimTest {
 
     world.start(
         () -> {
-          Ledger closed = release.judge(mark).fixed().orElseThrow();
+          Ledger closed = release.judge(mark, old.name()).fixed().orElseThrow();
           world.overrule(mark.upload());
           world.send(new Key(story.name(1), VersionId.NULL), world.records.get(old));
           story.delete(old);

@@ -333,4 +333,9 @@ final class PartsWorld implements Ledgers, PartStore {
   public void overrule(String upload) throws Refusal {
     change(new LedgerMark(upload, 0, PARTS), Ledger::overruled);
   }
+
+  @Override
+  public void addPlaceholder(LedgerMark mark) {
+    throw new AssertionError("every upload has parts until its ledger is closed");
+  }
 }

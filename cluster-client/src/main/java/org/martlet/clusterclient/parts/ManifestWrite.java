@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.parts;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.clusterclient.object.Refusal;
@@ -30,6 +31,12 @@ public final class ManifestWrite {
     this.ledgers = ledgers;
     this.mark = mark;
     this.manifest = manifest;
+  }
+
+  /// Until when devices take a manifest whose write begins now. Scans wait twice as long for it,
+  /// since clocks differ.
+  public static Timestamp deadline(Timestamp now) {
+    return Timestamp.of(now.toInstant().plus(Duration.ofMinutes(30)));
   }
 
   /// Call this before a device can get the manifest with this clock.

@@ -247,6 +247,9 @@ public final class BackendHeaders {
   /// With [#JUDGED]: for each server, the [ServerTime] from which it refuses the removal.
   public static final String DEADLINES = "X-Backend-Deadlines";
 
+  /// On the PUT of a manifest of parts: the time after which devices refuse it.
+  public static final String COMMIT_BY = "X-Backend-Commit-By";
+
   /// The latest clock of the rows that a listing has reclaimed.
   public static final String FORGOTTEN = "X-Backend-Forgotten-Timestamp";
 

@@ -6,18 +6,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.background.LocalDevice;
+import org.martlet.background.backend.DeviceQueue;
+import org.martlet.background.segments.PartNote;
+import org.martlet.background.segments.PartRemover;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
+import org.martlet.background.segments.SegmentRemoverConfig;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.background.segments.WaitingParts;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -32,8 +39,12 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.LedgerMark;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.OpenUpload;
+import org.martlet.storageservice.Uploads;
+import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.seal.Encryption;
 
 /// What scans do to the parts of multipart uploads. The server's part remover never gets its turn.
@@ -234,6 +245,89 @@ class PartScanIT extends ScanCase {
     freeNow();
     assertThat(there()).hasSize(4);
     assertThat(ledgers().look(mark())).isInstanceOf(Ledger.Open.class);
+  }
+
+  @Test
+  void aCompletionThatHasStoodStillReplacesNothing() {
+    send("PUT", upload.path(), "good");
+    Uploads anHourAgo =
+        Uploads.over(
+            service.layers(),
+            service.access(),
+            service.containers(),
+            new TimestampSource(() -> Instant.now().minus(Duration.ofHours(1))),
+            new Random());
+    LayersCase.fails(
+        Failure.Kind.UNAVAILABLE,
+        () ->
+            anHourAgo.complete(
+                caller(), upload, Map.of(1, MD5), 0, Optional.empty(), parts -> new Headers()));
+    assertThat(get(upload.path())).isEqualTo("good");
+  }
+
+  @Test
+  void aManifestThatASilentDeviceMayHaveKeepsTheParts() throws Exception {
+    enter();
+    abort();
+    ahead = Duration.ofMinutes(61);
+    respond("HEAD /d2/.*/films/film", 503);
+    freeNow();
+    assertThat(there()).hasSize(4);
+  }
+
+  /// The ledger is abandoned by the reconciler, or created after the abort by a slow proxy.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLedgerWithoutPartsGoesAfterItsUpload(boolean isAbandoned) throws Exception {
+    abort();
+    freeNow();
+    upload = service.uploads().begin(caller(), upload.path(), new Headers(), Encryption.BY_DEFAULT);
+    if (isAbandoned) {
+      ledgers().change(mark(), Ledger::abandoning);
+      noteTheEndOfTheRecord();
+      passes(remover, 4);
+      assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.ABANDONED);
+      abort();
+    } else {
+      abort();
+      respond("HEAD .*/.ledgers/uploads/.*", 404);
+      noteTheEndOfTheRecord();
+      wire = request -> Optional.empty();
+      assertThat(ledgers().look(mark())).isInstanceOf(Ledger.Open.class);
+    }
+    passes(remover, 6);
+    assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.CLOSED);
+    assertThat(there()).isEmpty();
+  }
+
+  /// Runs a part remover with that note.
+  private void noteTheEndOfTheRecord() {
+    ObjectPath uploads = UploadNames.uploads(path("films"));
+    var record =
+        ObjectPath.object(
+            uploads.account(),
+            uploads.container(),
+            "film" + UploadNames.END_OF_KEY + upload.token().text());
+    var note = new PartNote("1", new Ledger.Name(record, 0), Optional.of(mark()));
+    var queue =
+        new DeviceQueue<PartNote>() {
+          @Override
+          public DeviceQueue.Page<PartNote> waiting(long after, int limit) {
+            return new DeviceQueue.Page<>(List.of(note), 1, true);
+          }
+
+          @Override
+          public void take(List<String> ids) {}
+        };
+    PartRemover once =
+        PartRemover.over(
+            SegmentRemoverConfig.DEFAULT,
+            scanned,
+            service.layers().holds(),
+            List.of(new LocalDevice<>("d0", any -> true, queue)),
+            runtime.clock());
+    once.pass();
+    assertThat(once.status().lastError()).isEmpty();
   }
 
   @Test

@@ -13,6 +13,8 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendFields;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.UploadNames;
@@ -61,13 +63,18 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
       }
       return at;
     }
+    // A completion brings its deadline, which has begun before it has read its parts.
+    ObjectTarget due =
+        target.dueBy(
+            BackendFields.timestamp(put.attributes(), BackendHeaders.COMMIT_BY)
+                .orElseGet(() -> ManifestWrite.deadline(timestamps.next())));
     try (PartHolds.Hold hold = holds.hold(upload)) {
       Optional<LedgerMark> mark = LedgerMark.in(put.attributes());
       if (mark.isPresent()) {
-        return manifest(mark.get(), target, put, condition, delivery);
+        return manifest(mark.get(), due, put, condition, delivery);
       }
       overrule(upload, target);
-      return below.run(target, put, condition, delivery);
+      return below.run(due, put, condition, delivery);
     }
   }
 

@@ -27,6 +27,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 /// @param isForDeletion whether a new body is a copy that a deletion needs
 /// @param floor new clocks are later: see [BucketImport#floor]
 /// @param copyAt the clock of a new body that is a copy from another store
+/// @param commitBy see [BackendHeaders#COMMIT_BY]
 record ObjectTarget(
     ObjectPath path,
     int policy,
@@ -37,7 +38,8 @@ record ObjectTarget(
     boolean isLockable,
     boolean isForDeletion,
     Timestamp floor,
-    Optional<Timestamp> copyAt)
+    Optional<Timestamp> copyAt,
+    Optional<Timestamp> commitBy)
     implements Target {
   /// A target whose changes store no events.
   ObjectTarget(
@@ -56,6 +58,7 @@ record ObjectTarget(
         false,
         false,
         Timestamp.ZERO,
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -71,7 +74,8 @@ record ObjectTarget(
         true,
         isForDeletion,
         floor,
-        copyAt);
+        copyAt,
+        commitBy);
   }
 
   /// The same target for a deletion that leaves a delete marker only in front of versions.
@@ -86,7 +90,8 @@ record ObjectTarget(
         isLockable,
         isForDeletion,
         floor,
-        copyAt);
+        copyAt,
+        commitBy);
   }
 
   /// The same target for a copy from another store, which has this clock.
@@ -101,7 +106,8 @@ record ObjectTarget(
         false,
         false,
         clock,
-        Optional.of(clock));
+        Optional.of(clock),
+        commitBy);
   }
 
   /// The same target, whose changes go to the mirrors of its container, and store no events.
@@ -116,7 +122,24 @@ record ObjectTarget(
         isLockable,
         isForDeletion,
         floor,
-        copyAt);
+        copyAt,
+        commitBy);
+  }
+
+  /// The same target for a body that devices refuse after this time.
+  ObjectTarget dueBy(Timestamp deadline) {
+    return new ObjectTarget(
+        path,
+        policy,
+        transactionId,
+        opensExpired,
+        versioning,
+        events,
+        isLockable,
+        isForDeletion,
+        floor,
+        copyAt,
+        Optional.of(deadline));
   }
 
   /// The event to store with a new body.
@@ -150,6 +173,7 @@ record ObjectTarget(
     if (isForDeletion) {
       request.headers().set(BackendHeaders.FOR_DELETION, "true");
     }
+    commitBy.ifPresent(time -> request.headers().set(BackendHeaders.COMMIT_BY, time.internal()));
     return request;
   }
 
@@ -165,7 +189,8 @@ record ObjectTarget(
         isLockable,
         isForDeletion,
         floor,
-        copyAt);
+        copyAt,
+        commitBy);
   }
 
   /// A GET or HEAD for the devices.

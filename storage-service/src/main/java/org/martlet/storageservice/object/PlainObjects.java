@@ -225,6 +225,7 @@ public final class PlainObjects implements Objects {
         false,
         caller.writesForDeletion(),
         BucketImport.floorOf(container),
-        caller.givenClock());
+        caller.givenClock(),
+        Optional.empty());
   }
 }

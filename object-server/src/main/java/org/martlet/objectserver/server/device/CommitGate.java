@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.http.Refused;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
@@ -43,6 +44,14 @@ public final class CommitGate {
     } catch (StoreFault | RuntimeException e) {
       leave(body);
       throw e;
+    }
+  }
+
+  /// @throws Refused 503 if a manifest with this deadline comes too late
+  public void mustBeInTime(Timestamp commitBy) {
+    if (clock.instant().isAfter(commitBy.toInstant())) {
+      throw new Refused(
+          503, "This manifest was due by " + commitBy.toInstant() + ", so its parts may be gone");
     }
   }
 

@@ -12,6 +12,8 @@ import org.martlet.common.http.Refused;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.BackendFields;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.Standing;
@@ -126,6 +128,8 @@ final class PutReception implements BodyReception.Receiver {
 
   @Override
   public CompletableFuture<MutationOutcome> submit(NewBody stored) throws StoreFault {
+    BackendFields.timestamp(request.call().object().headers(), BackendHeaders.COMMIT_BY)
+        .ifPresent(gate::mustBeInTime);
     Etag computed = md5 == null ? null : Etag.of(md5.digest());
     ObjectRecord record = request.record(stored.size(), stored.crc32c(), computed, body.trailers());
     if (request.coded().isEmpty()) {
