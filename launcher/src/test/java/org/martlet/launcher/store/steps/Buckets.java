@@ -106,7 +106,7 @@ final class Buckets {
         step.draw(
             "bucket",
             PLAIN,
-            stage.services.isHeld() || step.chance(6)
+            stage.names.stays(step) || step.chance(6)
                 ? List.of(stage.names.focus().bucket.name)
                 : used));
   }
@@ -185,7 +185,7 @@ final class Buckets {
     Skipped.unless(isHere(bucket) && !bucket.name.equals(ARCHIVED));
     boolean isTakenBack =
         bucket.rule.may(one -> !one.equals(Rule.NONE))
-            && step.chance(stage.services.isHeld() ? 7 : 2);
+            && step.chance(stage.services.isHeld() ? 8 : step.follows() ? 0 : 2);
     setRule(step, isTakenBack ? Step.parse("none") : step, bucket);
   }
 

@@ -95,12 +95,7 @@ final class Jobs {
 
   void restore(Step step) {
     Bucket bucket =
-        stage.buckets.open(
-            step,
-            step.draw(
-                "bucket",
-                Buckets.PLAIN,
-                marks.keySet().stream().map(one -> one.name).sorted().toList()));
+        stage.buckets.bucket(step);
     Skipped.unless(
         marks.containsKey(bucket)
             && !restores.containsKey(bucket)

@@ -37,7 +37,10 @@ final class Names {
     return focus;
   }
 
-  /// Turns the next steps to the last name of some kind.
+  /// Whether a step keeps to the name of the last one.
+boolean stays(Step step) { return step.follows() || stage.services.isHeld(); }
+
+/// Turns the next steps to the last name of some kind.
   void attend(Predicate<Name> isMeant) {
     focus = chosen.stream().filter(isMeant).findFirst().orElse(focus);
   }
@@ -50,7 +53,7 @@ final class Names {
   ///
   /// @param isWanted a new step takes such a name if there is one
   Name any(Step step, String label, Predicate<Name> isWanted) {
-    if (isWanted.test(focus) && (stage.services.isHeld() || step.chance(7))) {
+    if (isWanted.test(focus) && (stays(step) || step.chance(7))) {
       return draw(step, label, List.of(focus));
     }
     List<Name> wanted = (step.chance(2) ? chosen : inUse).stream().filter(isWanted).toList();
@@ -65,7 +68,7 @@ final class Names {
 
   /// One for a new object.
   Name fresh(Step step) {
-    if (stage.services.isHeld()) {
+    if (stays(step)) {
       return any(step, "name");
     }
     if (step.chance(3) && givenUp < MOST_GIVEN_UP) {

@@ -68,7 +68,7 @@ final class Services {
               ? Trap.Start.FIRST
               : Step.constant(
                   Trap.Start.class,
-                  step.pick("counted-from", "first", "write", "write", "object", "object"));
+                  step.pick("counted-from", "first", "write", "write", "object", "change"));
       boolean isAimed = start != Trap.Start.FIRST;
       int free =
           isAimed

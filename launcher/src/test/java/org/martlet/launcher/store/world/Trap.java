@@ -38,8 +38,11 @@ public final class Trap {
     /// The first about a client's object.
     OBJECT,
     /// The first that is no GET or HEAD.
-    WRITE
-  }
+    WRITE,
+/// The first that is both.
+CHANGE,
+/// The first DELETE.
+DELETE }
 
   private static final Pattern OBJECT = Pattern.compile("/AUTH_main/(\\w+/\\w+)");
   static final Pattern OF_CLIENT = Pattern.compile("tx\\p{XDigit}{8}[^,]*");
@@ -77,7 +80,7 @@ public final class Trap {
         switch (start) {
           case FIRST -> true;
           case OBJECT -> object.isPresent();
-          case WRITE -> !Network.isRead(request);
+          case CHANGE -> object.isPresent() && !Network.isRead(request); case DELETE -> request.method().equals("DELETE"); case WRITE -> !Network.isRead(request);
         };
     hosts = counts ? List.of(from) : hosts;
     return counts && free-- <= 0;
