@@ -162,6 +162,9 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   /// @param object an object or a part
   /// @param written its date, which after a rewrite may be years ago
   public void misplaced(ObjectPath object, Timestamp written) {
+    if (hasOnePlace()) {
+      return;
+    }
     long second = Math.max(1, written.secondsRoundedUp());
     noting.ask(object, second, Math.max(1, second - MARGIN.toSeconds()));
   }

@@ -283,6 +283,16 @@ class BucketMovesTest {
     assertThat(cluster.asked).containsOnly(".uploads_a/b~parts-0/big", "a/b/big1", "a/b/big2");
   }
 
+  /// A write reports its body also if it could not read the bucket's policy again.
+  @Test
+  void asksForNoJobWhereNobodyWouldTakeIt() throws InterruptedException {
+    try (BucketMoves moves =
+        new BucketMoves((container, most) -> own, ONE, object -> true, Timing.of(Instant::now))) {
+      moves.misplaced(ObjectPath.object("a", "b", "big"), Timestamp.of(Instant.now()));
+    }
+    assertThat(own.list("", "", 10)).isEmpty();
+  }
+
   private void defer(String name) {
     cluster.stored.add("a/b/" + name);
     node.misplaced(ObjectPath.object("a", "b", name), Timestamp.of(Instant.now()));
