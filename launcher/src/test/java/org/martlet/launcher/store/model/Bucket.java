@@ -43,7 +43,7 @@ public final class Bucket {
 
   /// The services may act now.
   ///
-  /// @param isDisturbed whether any of their requests may be lost or late
+  /// @param isDisturbed whether a deletion may have reached only some devices
   public void servicesRun(boolean isDisturbed) {
     Set<Rule> rules = rulesRest ? Set.of() : rule.possible();
     names()

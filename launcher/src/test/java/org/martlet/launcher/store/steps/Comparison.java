@@ -87,13 +87,17 @@ final class Comparison {
     if ((!readsRarely || stage.services.isAgeing())
         && writes != stage.world.network.writes()
         && !touched.isEmpty()) {
-      rigour = Rigour.GLANCE;
-      stage.buckets.existing().stream()
-          .filter(bucket -> !Collections.disjoint(touched, bucket.names()))
-          .forEach(this::compare);
-      writes = stage.world.network.writes();
+      glance();
     }
     touched.clear();
+  }
+
+  void glance() {
+    rigour = Rigour.GLANCE;
+    stage.buckets.existing().stream()
+        .filter(bucket -> !Collections.disjoint(touched, bucket.names()))
+        .forEach(this::compare);
+    writes = stage.world.network.writes();
   }
 
   void read(Step step) {

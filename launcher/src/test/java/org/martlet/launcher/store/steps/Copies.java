@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.martlet.launcher.store.model.Attempt;
+import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Version;
@@ -49,17 +50,19 @@ record Copies(Stage stage) {
     change.send(call);
   }
 
-  /// Whether a rename leaves nothing behind at this name.
-  static boolean takesRenames(Name name) {
-    return Set.of(Buckets.PLAIN, Buckets.SPARE).contains(name.bucket.name)
-        && name.bucket.versioning.must(on -> !on);
+  /// Whether a rename leaves nothing behind there.
+  static boolean takesRenames(Bucket bucket) {
+    return Set.of(Buckets.PLAIN, Buckets.SPARE).contains(bucket.name)
+        && bucket.versioning.must(on -> !on);
   }
 
   void rename(Step step) {
     boolean isAny = !stage.services.isHeld() && step.chance(2);
     Name from =
         stage.names.any(
-            step, "from", name -> !name.mayShow().isEmpty() && (isAny || takesRenames(name)));
+            step,
+            "from",
+            name -> !name.mayShow().isEmpty() && (isAny || takesRenames(name.bucket)));
     Name to = stage.names.vacant(step, from);
     Skipped.unless(stage.buckets.site(from.bucket) == stage.buckets.site(to.bucket) && from != to);
     Requests.Change change = reading(step, from, to).refusedBy(400, 404);

@@ -101,9 +101,16 @@ final class Faults {
     Machine machine = step.oneOf("machine", stage.site.machines);
     Path disk = damage(step, machine);
     stop(machine);
-    machine.replace(disk); boolean isCut = step.flag(Feature.CUTS, 7, "then-cut");
-if (isCut) { heal(step); stage.world.network.cut(step.oneOf("other", stage.site.machines).host); }
-machine.start(); if (isCut) { stage.comparison.read(step); }
+    machine.replace(disk);
+    boolean isCut = step.flag(Feature.CUTS, 7, "then-cut");
+    if (isCut) {
+      heal(step);
+      stage.world.network.cut(step.oneOf("other", stage.site.machines).host);
+    }
+    machine.start();
+    if (isCut) {
+      stage.comparison.read(step);
+    }
   }
 
   /// Flips a bit in one of the last bodies of a disk.

@@ -1,4 +1,4 @@
-package org.martlet.launcher.store.steps; import java.util.stream.Stream;
+package org.martlet.launcher.store.steps;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// Draws the steps of a seed: first its features and its own mix of actions, and then each step.
 /// `-Dstore.features=A,B` chooses the features instead.
@@ -33,7 +34,9 @@ final class Generator {
   /// How often a step leaves the rhythm.
   private final double disorder;
 
-  private final List<Plot> plots; private final Deque<Step> plot = new ArrayDeque<>(); private int beat;
+  private final List<Plot> plots;
+  private final Deque<Step> plot = new ArrayDeque<>();
+  private int beat;
   private Action last;
   private Action rival;
 
@@ -46,7 +49,16 @@ final class Generator {
     this.steps = steps;
     this.dice = new Step.Dice(random, features(random));
     this.disorder = List.of(0.15, 0.15, 0.3, 0.9).get(random.nextInt(4));
-    this.plots = Stream.of(Plot.values()).filter(one -> dice.features().contains(one.feature)).filter(one -> one != Plot.DUE_VERSION || !Collections.disjoint(dice.features(), Set.of(Feature.VERSIONS, Feature.MIRROR))).toList(); for (Action action : Action.values()) {
+    this.plots =
+        Stream.of(Plot.values())
+            .filter(one -> dice.features().contains(one.feature))
+            .filter(
+                one ->
+                    one != Plot.DUE_VERSION
+                        || !Collections.disjoint(
+                            dice.features(), Set.of(Feature.VERSIONS, Feature.MIRROR)))
+            .toList();
+    for (Action action : Action.values()) {
       if (dice.features().contains(action.feature)) {
         urn.addAll(Collections.nCopies(action.weight << random.nextInt(3), action));
       }
@@ -82,9 +94,14 @@ final class Generator {
     if (taken == 0) {
       return Optional.of(new Step("site", dice));
     }
-    if (plot.isEmpty() && rivals.isEmpty() && !plots.isEmpty() && dice.random().nextInt(7) == 0) { begin(any(plots)); }
-if (taken <= steps && !plot.isEmpty()) { return Optional.of(plot.remove()); }
-Action action = taken > steps ? ending.poll() : rivals.map(this::besideTrap).orElseGet(this::inRhythm);
+    if (plot.isEmpty() && rivals.isEmpty() && !plots.isEmpty() && dice.random().nextInt(6) == 0) {
+      begin(any(plots));
+    }
+    if (taken <= steps && !plot.isEmpty()) {
+      return Optional.of(plot.remove());
+    }
+    Action action =
+        taken > steps ? ending.poll() : rivals.map(this::besideTrap).orElseGet(this::inRhythm);
     last = action;
     return Optional.ofNullable(action)
         .map(
@@ -94,12 +111,25 @@ Action action = taken > steps ? ending.poll() : rivals.map(this::besideTrap).orE
                     : new Step(Step.word(one), dice));
   }
 
-  private void begin(Plot next) { rival = null; boolean hasName = false;
-for (String line : next.lines) { Step guide = Step.parse(line);
- List<Action> actions = Stream.of(guide.verb().split("\\|")).map(verb -> Step.constant(Action.class, verb)).filter(action -> dice.features().contains(action.feature)).toList();
- if (!actions.isEmpty()) { Action action = any(actions); plot.add(guide.guiding(action, dice, hasName)); hasName |= action.role == Action.Role.WRITE; } } }
+  private void begin(Plot next) {
+    rival = null;
+    boolean hasName = false;
+    for (String line : next.lines) {
+      Step guide = Step.parse(line);
+      List<Action> actions =
+          Stream.of(guide.verb().split("\\|"))
+              .map(verb -> Step.constant(Action.class, verb))
+              .filter(action -> dice.features().contains(action.feature))
+              .toList();
+      if (!actions.isEmpty()) {
+        Action action = any(actions);
+        plot.add(guide.guiding(action, dice, hasName));
+        hasName |= action.role == Action.Role.WRITE;
+      }
+    }
+  }
 
-private Action inRhythm() {
+  private Action inRhythm() {
     rival = null;
     if (dice.random().nextDouble() < disorder) {
       return any(urn);
@@ -132,5 +162,7 @@ private Action inRhythm() {
     return isSteady || dice.random().nextInt(3) == 0 ? rival : any(urn);
   }
 
-  private <T> T any(List<T> options) { return options.get(dice.random().nextInt(options.size())); }
+  private <T> T any(List<T> options) {
+    return options.get(dice.random().nextInt(options.size()));
+  }
 }

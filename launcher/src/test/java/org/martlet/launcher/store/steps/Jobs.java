@@ -94,8 +94,7 @@ final class Jobs {
   }
 
   void restore(Step step) {
-    Bucket bucket =
-        stage.buckets.bucket(step);
+    Bucket bucket = stage.buckets.bucket(step);
     Skipped.unless(
         marks.containsKey(bucket)
             && !restores.containsKey(bucket)

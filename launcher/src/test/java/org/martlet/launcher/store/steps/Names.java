@@ -3,9 +3,13 @@ package org.martlet.launcher.store.steps;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.world.Trap;
 
 /// Chooses the names of steps. A few are in use, so that steps meet. Now and then one is given up
 /// as it is: its last state then meets all later services and faults, and no write hides a damage.
@@ -38,9 +42,11 @@ final class Names {
   }
 
   /// Whether a step keeps to the name of the last one.
-boolean stays(Step step) { return step.follows() || stage.services.isHeld(); }
+  boolean stays(Step step) {
+    return step.follows() || stage.services.isHeld();
+  }
 
-/// Turns the next steps to the last name of some kind.
+  /// Turns the next steps to the last name of some kind.
   void attend(Predicate<Name> isMeant) {
     focus = chosen.stream().filter(isMeant).findFirst().orElse(focus);
   }
@@ -77,14 +83,23 @@ boolean stays(Step step) { return step.follows() || stage.services.isHeld(); }
     return draw(step, "name", inUse);
   }
 
-  /// One to which an object can be renamed, mostly in another bucket.
+  /// One to which an object can be renamed, mostly in another bucket. Beside trapped work, the
+  /// object keeps to where the work has just read.
   Name vacant(Step step, Name from) {
+    Optional<Name> behind =
+        stage.world.network.trap().flatMap(Trap::listed).flatMap(this::firstVacant);
+    if (behind.isPresent() && step.chance(10)) {
+      Skipped.unless(behind.get().bucket != from.bucket);
+      return draw(step, "to", List.of(behind.get()));
+    }
     boolean leaves = stage.services.isHeld() || step.chance(5);
     List<Name> others =
         inUse.stream()
             .filter(
                 name ->
-                    leaves ? name.bucket != from.bucket && Copies.takesRenames(name) : name != from)
+                    leaves
+                        ? name.bucket != from.bucket && Copies.takesRenames(name.bucket)
+                        : name != from)
             .toList();
     List<Name> vacant = others.stream().filter(Name::mayBeAbsent).toList();
     if (vacant.isEmpty() && !others.isEmpty() && step.chance(8)) {
@@ -92,6 +107,16 @@ boolean stays(Step step) { return step.follows() || stage.services.isHeld(); }
       vacant = List.of(inUse.getLast());
     }
     return draw(step, "to", vacant.isEmpty() ? inUse : vacant);
+  }
+
+  /// One that is listed before the usual ones.
+  private Optional<Name> firstVacant(String listed) {
+    Bucket bucket =
+        stage.buckets.used().stream()
+            .filter(one -> one.name.equals(listed) && Copies.takesRenames(one))
+            .findFirst()
+            .orElse(focus.bucket);
+    return Stream.of("0", "1", "2").map(bucket::name).filter(Name::mayBeAbsent).findFirst();
   }
 
   private void giveUp(Name name) {

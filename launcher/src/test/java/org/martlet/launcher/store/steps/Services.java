@@ -38,6 +38,7 @@ final class Services {
   private CompletableFuture<?> command = CompletableFuture.completedFuture(null);
   private Instant replicated = Instant.EPOCH;
   private long faultsBefore;
+  private long removalsBefore;
   private Feature rivals = Feature.ALWAYS;
 
   Services(Stage stage) {
@@ -133,7 +134,10 @@ final class Services {
     List<Loop> loops = service.on(machines);
     if (service.ages()) {
       stage.world.await(service, () -> loops.stream().allMatch(Loop::hasBegun));
-      faultsBefore = ageing.isEmpty() ? stage.world.network.faults() : faultsBefore;
+      if (ageing.isEmpty()) {
+        faultsBefore = stage.world.network.faults();
+        removalsBefore = stage.world.network.removals();
+      }
       ageing.addAll(loops);
     }
     loops.stream().filter(loop -> !loop.isBusy()).forEach(Loop::wake);
@@ -166,7 +170,9 @@ final class Services {
     if (!ageing.isEmpty()) {
       ageing.removeIf(loop -> !loop.isBusy());
       stage.world.awaitQuiet();
-      boolean isDisturbed = stage.world.network.faults() != faultsBefore;
+      boolean isDisturbed =
+          stage.world.network.faults() != faultsBefore
+              && stage.world.network.removals() != removalsBefore;
       stage.buckets.all().forEach(bucket -> bucket.servicesRun(isDisturbed));
     }
   }
@@ -186,7 +192,7 @@ final class Services {
     boolean isTrapped = trap(step, 8, Trap.Sender.COMMAND, Network.OPERATOR, Feature.COPIES);
     stage.names.attend(
         name ->
-            Copies.takesRenames(name)
+            Copies.takesRenames(name.bucket)
                 && name.mayShow().stream()
                     .anyMatch(one -> one.content.isLinked() || stage.uploads.hasMade(one.content)));
     command =
@@ -229,8 +235,8 @@ final class Services {
       }
     }
     stage.comparison.touchRecent();
-    if (trap.sender == Trap.Sender.COMMAND && command.isDone()) {
-      stage.comparison.read(step);
+    if (trap.sender != Trap.Sender.CLIENT && isIdle()) {
+      stage.comparison.glance();
     }
   }
 

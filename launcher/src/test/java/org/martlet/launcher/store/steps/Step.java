@@ -26,7 +26,9 @@ public final class Step {
   private final String verb;
   private final Map<String, String> choices = new LinkedHashMap<>();
   private final Set<String> asked = new HashSet<>();
-  private final Dice dice; private Map<String, String> guide = Map.of(); private boolean follows;
+  private final Dice dice;
+  private Map<String, String> guide = Map.of();
+  private boolean follows;
 
   Step(String verb, Dice dice) {
     this.verb = verb;
@@ -44,12 +46,19 @@ public final class Step {
   }
 
   /// A new step that takes the options of this line of a [Plot], where it has any.
-Step guiding(Action action, Dice seeded, boolean keepsName) { Step step = new Step(word(action), seeded); step.guide = choices; step.follows = keepsName; return step; }
+  Step guiding(Action action, Dice seeded, boolean keepsName) {
+    Step step = new Step(word(action), seeded);
+    step.guide = choices;
+    step.follows = keepsName;
+    return step;
+  }
 
-/// Whether it should take the name of the step before.
-boolean follows() { return follows; }
+  /// Whether it should take the name of the step before.
+  boolean follows() {
+    return follows;
+  }
 
-String verb() {
+  String verb() {
     return verb;
   }
 
@@ -60,7 +69,8 @@ String verb() {
   /// @param plain what a script means if it says nothing
   String draw(String name, String plain, List<String> options) {
     if (dice != null && asked.add(name) && !options.isEmpty()) {
-      List<String> left = guide.containsKey(name) ? List.of(guide.get(name).split("\\|")) : options; choices.put(name, left.get(dice.random.nextInt(left.size())));
+      List<String> left = guide.containsKey(name) ? List.of(guide.get(name).split("\\|")) : options;
+      choices.put(name, left.get(dice.random.nextInt(left.size())));
       choices.remove(name, plain);
     }
     return choices.getOrDefault(name, plain);
@@ -73,7 +83,8 @@ String verb() {
 
   /// One of the options in so many of ten steps, if the seed has the feature.
   Optional<String> maybe(Feature feature, int ofTen, String name, String... options) {
-    boolean isDrawn = dice != null && has(feature) && chance(ofTen > 0 && guide.containsKey(name) ? 10 : ofTen);
+    boolean isDrawn =
+        dice != null && has(feature) && chance(ofTen > 0 && guide.containsKey(name) ? 10 : ofTen);
     return Optional.of(draw(name, NO, isDrawn ? List.of(options) : List.of()))
         .filter(choice -> !choice.equals(NO));
   }

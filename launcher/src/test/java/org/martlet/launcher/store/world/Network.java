@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.martlet.common.budget.Priority;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
@@ -33,6 +34,7 @@ public final class Network {
   private final Set<Relay> running = ConcurrentHashMap.newKeySet();
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong faults = new AtomicLong();
+  private final AtomicLong removals = new AtomicLong();
   private volatile long lastActive = System.nanoTime();
   private volatile Trap trap;
   private volatile String dead = "";
@@ -100,6 +102,18 @@ public final class Network {
   /// How many requests may have changed an object or a row.
   public long writes() {
     return writes.get();
+  }
+
+  /// How many requests of services that may remove an object have been let through.
+  public long removals() {
+    return removals.get();
+  }
+
+  private static boolean mayRemove(Request request) {
+    return request.target().startsWith("/batch")
+        || (Priority.of(request) == Priority.SERVICE
+            && (request.method().equals("DELETE")
+                || request.headers().contains(BackendHeaders.DEADLINES)));
   }
 
   /// Uploads do not count: they may wait for a client.
@@ -205,6 +219,7 @@ public final class Network {
       if (!isRead(request) && !ROUTINE.matcher(request.target()).find()) {
         writes.incrementAndGet();
       }
+      removals.addAndGet(mayRemove(request) ? 1 : 0);
       HttpClient.Call call = real.get();
       sent.complete(call);
       if (isUpload) {

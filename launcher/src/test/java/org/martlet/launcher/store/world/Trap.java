@@ -39,12 +39,14 @@ public final class Trap {
     OBJECT,
     /// The first that is no GET or HEAD.
     WRITE,
-/// The first that is both.
-CHANGE,
-/// The first DELETE.
-DELETE }
+    /// The first that is both.
+    CHANGE,
+    /// The first DELETE.
+    DELETE
+  }
 
   private static final Pattern OBJECT = Pattern.compile("/AUTH_main/(\\w+/\\w+)");
+  private static final Pattern LISTING = Pattern.compile("/AUTH_main/(\\w+)\\?");
   static final Pattern OF_CLIENT = Pattern.compile("tx\\p{XDigit}{8}[^,]*");
 
   public final Kind kind;
@@ -55,6 +57,7 @@ DELETE }
   private final Deque<Runnable> held = new ArrayDeque<>();
   private long free;
   private boolean counts;
+  private Optional<String> listed = Optional.empty();
   private long lastActive;
   private String transaction;
 
@@ -73,17 +76,28 @@ DELETE }
       return false;
     }
     lastActive = System.nanoTime();
-    Optional<String> object =
-        OBJECT.matcher(request.target()).results().map(found -> found.group(1)).findFirst();
+    Optional<String> object = find(OBJECT, request);
+    listed = find(LISTING, request).or(() -> listed);
     subject = object.or(() -> subject);
     counts |=
         switch (start) {
           case FIRST -> true;
           case OBJECT -> object.isPresent();
-          case CHANGE -> object.isPresent() && !Network.isRead(request); case DELETE -> request.method().equals("DELETE"); case WRITE -> !Network.isRead(request);
+          case CHANGE -> object.isPresent() && !Network.isRead(request);
+          case DELETE -> request.method().equals("DELETE");
+          case WRITE -> !Network.isRead(request);
         };
     hosts = counts ? List.of(from) : hosts;
     return counts && free-- <= 0;
+  }
+
+  private static Optional<String> find(Pattern pattern, Request request) {
+    return pattern.matcher(request.target()).results().map(found -> found.group(1)).findFirst();
+  }
+
+  /// The bucket that the work has last listed.
+  public synchronized Optional<String> listed() {
+    return listed;
   }
 
   /// The object about which the work has last asked, as `bucket/key`.
