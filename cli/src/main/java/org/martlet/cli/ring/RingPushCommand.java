@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
@@ -41,7 +42,8 @@ final class RingPushCommand extends RingServersCommand {
 
   @Option(
       names = "--force",
-      description = "Push even while data still moves to where the rings in force place it.")
+      description =
+          "Push even while data still moves to where the rings in force place it, or if held records would come back.")
   private boolean force;
 
   @Parameters(
@@ -169,6 +171,11 @@ final class RingPushCommand extends RingServersCommand {
       PrintWriter err) {
     Map<String, Ring> given = new LinkedHashMap<>();
     rings.forEach(ring -> given.put(ring.name(), ring.ring()));
+    Optional<String> objection = servers.holders(found).objection(given);
+    if (objection.isPresent()) {
+      err.println("martlet: nothing was pushed: " + objection.get() + ". --force pushes anyway");
+      return true;
+    }
     List<String> moving;
     try {
       moving = servers.moving(found, proxies, given);

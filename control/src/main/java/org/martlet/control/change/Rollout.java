@@ -1,14 +1,18 @@
 package org.martlet.control.change;
 
+import com.google.common.base.Suppliers;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.cluster.Cluster;
@@ -188,12 +192,14 @@ public final class Rollout {
     copies.spread(layout);
     while (plan.changes().containsAll(Pending.of(layout).lines())) {
       Layout seen = layout;
-      Optional<Layout> newer = Steps.isUrgent(seen) ? Optional.empty() : awaitData(seen, report);
+      Supplier<Optional<Layout>> step = Suppliers.memoize(() -> Steps.next(seen, Instant.now()));
+      Optional<Layout> newer =
+          Steps.isUrgent(seen) ? Optional.empty() : awaitData(seen, step, report);
       if (newer.isPresent()) {
         layout = newer.get();
         continue;
       }
-      Optional<Layout> next = Steps.next(seen, Instant.now());
+      Optional<Layout> next = step.get();
       if (next.isEmpty()) {
         return true;
       }
@@ -209,8 +215,10 @@ public final class Rollout {
 
   /// Waits until all data is where the rings of a record place it, and tells that to all servers.
   ///
+  /// @param step the next one, which also waits while it would bring held records back
   /// @return a newer record, if one has come first
-  private Optional<Layout> awaitData(Layout layout, MoveReport report) {
+  private Optional<Layout> awaitData(
+      Layout layout, Supplier<Optional<Layout>> step, MoveReport report) {
     pauses = 0;
     while (true) {
       RingLook look = look(layout);
@@ -221,21 +229,34 @@ public final class Rollout {
       checkOwn(layout, look);
       List<String> offline = DiskSurvey.of(cluster, client, layout).offline();
       offline.forEach(report::hindered);
+      boolean isInPlace = look.done() && offline.isEmpty();
+      Optional<String> objection = isInPlace ? objection(look, step) : Optional.empty();
+      objection.ifPresent(report::hindered);
       report.tell(layout, look);
       // A server says nothing about the data of a disk that is offline, and one may just be back.
-      if (look.done()
-          && offline.isEmpty()
-          && look(layout).done()
-          && copies.settle(layout).isEmpty()) {
-        return Optional.empty();
+      if (isInPlace && objection.isEmpty()) {
+        RingLook again = look(layout);
+        if (again.done() && objection(again, step).isEmpty() && copies.settle(layout).isEmpty()) {
+          return Optional.empty();
+        }
       }
       if (look.behind()) {
         copies.spread(layout).forEach(report::refused);
       }
       pause(
-          "data still moves; the servers go on with this step, and martlet cluster apply with the next"
-              + report.waitsFor());
+          objection.orElse(
+              "data still moves; the servers go on with this step, and martlet cluster apply with the next"
+                  + report.waitsFor()));
     }
+  }
+
+  private static Optional<String> objection(RingLook look, Supplier<Optional<Layout>> step) {
+    return step.get().flatMap(next -> look.holders().objection(rings(next)));
+  }
+
+  private static Map<String, Ring> rings(Layout layout) {
+    return layout.movableRings().stream()
+        .collect(Collectors.toMap(LayoutRing::name, LayoutRing::ring));
   }
 
   private void dismiss(Layout before, Layout after) {
@@ -254,12 +275,7 @@ public final class Rollout {
   }
 
   private RingLook look(Layout layout) {
-    return RingLook.at(
-        client,
-        copies.servers(layout),
-        cluster.separateProxies(),
-        layout.movableRings().stream()
-            .collect(Collectors.toMap(LayoutRing::name, LayoutRing::ring)));
+    return RingLook.at(client, copies.servers(layout), cluster.separateProxies(), rings(layout));
   }
 
   /// A rival's newer rings are no fault: they come with a newer record.

@@ -21,4 +21,9 @@ public interface RingMoves extends SettledRings {
   ///
   /// @param ring its name, without `.ring.gz`
   boolean isComplete(String ring, long version);
+
+  /// Whether old records that no primary knows are all that is left to move by this version.
+  default boolean holds(String ring, long version) {
+    return false;
+  }
 }

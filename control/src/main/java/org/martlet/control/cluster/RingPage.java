@@ -171,6 +171,8 @@ public final class RingPage {
     // Read after the version, so that a ring that arrives in the meantime does not count as
     // settled.
     RingMoves known = moves;
+    // Asked before and after `complete`, which a pass may change in between.
+    boolean held = known != null && known.holds(name, ring.version());
     return new RingVersions.State(
         ring.version(),
         loaded.md5(),
@@ -178,7 +180,8 @@ public final class RingPage {
         ring.devices().size(),
         watcher.holder().moving().isEmpty()
             || (known != null && known.hasSettled(name, ring.version())),
-        known != null && known.isComplete(name, ring.version()));
+        known != null && known.isComplete(name, ring.version()),
+        held || (known != null && known.holds(name, ring.version())));
   }
 
   /// @return the name of a ring that this server has

@@ -66,10 +66,12 @@ final class RecordedRings {
       Layout seen = store.read();
       LayoutRing ring = seen.ring(name).orElseThrow(() -> new ClusterFacts.Refused(FOREIGN));
       RingChange change = RingChange.ordered(free(ring), order, clock);
-      check(
+      RingLook look =
           RingLook.at(
-              client, copies.servers(seen), cluster.separateProxies(), Map.of(name, ring.ring())));
+              client, copies.servers(seen), cluster.separateProxies(), Map.of(name, ring.ring()));
+      check(look);
       Layout next = seen.reweighted(name, change.after());
+      look.holders().check(Map.of(name, next.ring(name).orElseThrow().ring()));
       Layout stored = store.change(now -> now.revision() == seen.revision() ? next : now);
       if (!stored.ring(name).orElseThrow().ring().saysAs(next.ring(name).orElseThrow().ring())) {
         throw new ClusterFacts.Refused(RingChange.OVERTAKEN);

@@ -96,8 +96,9 @@ final class RingDelivery {
                 + " has an older ring. Run martlet ring push first.");
       }
     }
-    List<String> moving =
-        servers.moving(found, cluster.proxies(), Map.of(name, change.after().toRing()));
+    Map<String, Ring> next = Map.of(name, change.after().toRing());
+    servers.holders(found).check(next);
+    List<String> moving = servers.moving(found, cluster.proxies(), next);
     if (!moving.isEmpty()) {
       throw new ClusterFacts.Refused(
           "Nothing was changed, because data still moves from the last change. Try again when all"

@@ -27,7 +27,8 @@ public record RingLook(
     Map<Endpoint, String> silent,
     boolean behind,
     List<String> foreign,
-    boolean done) {
+    boolean done,
+    Holders holders) {
   /// Asks the servers.
   ///
   /// @param proxies those of them that have no data
@@ -58,7 +59,8 @@ public record RingLook(
         silent,
         progress.rings().stream().anyMatch(ring -> !ring.behind().isEmpty()),
         foreign,
-        progress.isDone() && foreign.isEmpty());
+        progress.isDone() && foreign.isEmpty(),
+        servers.holders(answers));
   }
 
   private static List<String> foreign(

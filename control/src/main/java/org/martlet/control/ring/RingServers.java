@@ -169,6 +169,11 @@ public final class RingServers {
     return moving;
   }
 
+  /// @param servers their answers
+  public Holders holders(List<Server> servers) {
+    return new Holders(client, servers);
+  }
+
   private boolean displaces(Endpoint address, Map.Entry<String, Ring> ring) throws IOException {
     return inForce(address, ring.getKey())
         .filter(

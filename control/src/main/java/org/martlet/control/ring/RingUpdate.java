@@ -86,6 +86,7 @@ final class RingUpdate {
         }
       }
     }
+    servers.holders(alive).check(rings);
     List<String> moving = servers.moving(alive, cluster.proxies(), rings);
     if (!moving.isEmpty()) {
       throw new ClusterFacts.Refused(

@@ -69,7 +69,7 @@ public final class Survey {
           ProxyPage.Report.class);
 
   private static final RingVersions.State NO_RING =
-      new RingVersions.State(-1, "", 0, 0, false, false);
+      new RingVersions.State(-1, "", 0, 0, false, false, false);
 
   private final StorageNodes nodes;
   private final Cluster cluster;

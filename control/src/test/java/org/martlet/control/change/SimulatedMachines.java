@@ -3,7 +3,9 @@ package org.martlet.control.change;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,6 +76,10 @@ public final class SimulatedMachines {
   final Set<String> voteless = ConcurrentHashMap.newKeySet();
   final Set<String> lackingFragments = ConcurrentHashMap.newKeySet();
   final Set<String> paused = ConcurrentHashMap.newKeySet();
+
+  /// By machine and ring, the partitions in which `d1` holds old records.
+  final Table<String, String, List<Integer>> held = HashBasedTable.create();
+
   volatile double fill = 0.5;
   volatile boolean hasMajority = true;
   volatile boolean settles = true;
@@ -174,7 +180,7 @@ public final class SimulatedMachines {
         states.put(
             one.name(),
             new RingVersions.State(
-                ring.version(), md5, ring.partPower(), ring.devices().size(), true, true));
+                ring.version(), md5, ring.partPower(), ring.devices().size(), true, true, false));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -225,11 +231,17 @@ public final class SimulatedMachines {
   }
 
   private Map<String, RingVersions.State> rings(String host) {
-    return Maps.transformValues(
+    return Maps.transformEntries(
         rings.get(revisionOf(host)),
-        ring ->
+        (name, ring) ->
             new RingVersions.State(
-                ring.version(), ring.md5(), ring.partPower(), ring.devices(), settles, settles));
+                ring.version(),
+                ring.md5(),
+                ring.partPower(),
+                ring.devices(),
+                settles,
+                settles,
+                held.contains(host, name)));
   }
 
   private Response layout(String host, Request request) {
@@ -366,13 +378,24 @@ public final class SimulatedMachines {
         }
       }
     }
+    Map<String, Object> states = new TreeMap<>(rings(host));
+    held.row(host)
+        .forEach(
+            (ring, partitions) ->
+                states.put(
+                    ring,
+                    Map.of(
+                        "version",
+                        rings(host).get(ring).version(),
+                        "held",
+                        Map.of("d1", partitions))));
     ReplicationReport whole =
         filled(
             Map.of(
                 "paused",
                 paused.contains(host),
                 "rings",
-                rings(host),
+                states,
                 "holdings",
                 holdings,
                 "fragments",

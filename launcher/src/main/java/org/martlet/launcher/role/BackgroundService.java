@@ -519,6 +519,11 @@ final class BackgroundService implements AutoCloseable, RingMoves {
                         status().isComplete(space, version) || endsBesideHeld(space, version)));
   }
 
+  @Override
+  public boolean holds(String ring, long version) {
+    return spacesOf(ring).anyMatch(space -> !held(space, version).isEmpty());
+  }
+
   /// The address of this process's first service.
   String address() {
     return servers.address();

@@ -62,13 +62,15 @@ class HeldRecordsIT extends NodeCase {
     changeOn(holder, place("held"), put.at(OLD), Body.of(new byte[1]));
 
     moveAway(2, 1);
-    Waiting.await("the end of the change", this::hasEnded);
+    Waiting.await("the end of the change", () -> look().done());
+    assertThat(objectionTo(3)).isEmpty();
+    assertThat(objectionTo(2).orElseThrow()).contains("/d2 holds old records");
 
     moveAway(3, 0);
     for (RingDevice device : place("deleted").primaries()) {
       changeOn(device, place("deleted"), new DeviceCommand.Delete(Versioning.NEVER).at(OLD));
     }
-    assertThat(hasEnded()).as("with a disk that is being emptied").isFalse();
+    assertThat(look().done()).as("with a disk that is being emptied").isFalse();
     stopServers();
     startServers();
     Waiting.await("the purge", () -> head(place("deleted")).data().equals(Timestamp.ZERO));
@@ -92,14 +94,21 @@ class HeldRecordsIT extends NodeCase {
   }
 
   /// As `martlet cluster apply` and `martlet ring wait` see it.
-  private boolean hasEnded() {
+  private RingLook look() {
     RingDevice any = ring().current().devices().getFirst();
     return RingLook.at(
-            NodeClient.over(runtime.client(), cluster, Duration.ofMinutes(1)),
-            List.of(new Endpoint(any.ip(), any.port())),
-            List.of(),
-            Map.of("object", ring().current()))
-        .done();
+        NodeClient.over(runtime.client(), cluster, Duration.ofMinutes(1)),
+        List.of(new Endpoint(any.ip(), any.port())),
+        List.of(),
+        Map.of("object", ring().current()));
+  }
+
+  /// To a ring with twice the partitions, whose third primary is this device.
+  private Optional<String> objectionTo(int third) {
+    int[][] rows = {{0, 0, 0, 0}, {1, 1, 1, 1}, {3, third, 3, third}};
+    return look()
+        .holders()
+        .objection(Map.of("object", Ring.of(2, ring().current().devices(), rows, 3)));
   }
 
   private RingHolder ring() {
