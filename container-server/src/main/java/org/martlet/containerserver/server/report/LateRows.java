@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.StoragePolicies;
-import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.containerserver.listing.ListingState;
 import org.martlet.containerserver.listing.row.DueReport;
 import org.martlet.containerserver.listing.row.ListingInfo;
@@ -45,8 +44,15 @@ public final class LateRows {
     if (info == null || state.exists() || state.totals().all().rows() == 0) {
       return false;
     }
-    StoragePolicy policy = policies.find(info.policy()).orElseGet(policies::byDefault);
-    return policy.consistency() == Consistency.AVAILABLE || clock.instant().isBefore(mixedUntil);
+    return isAvailable(info.policy())
+        || state.totals().byPolicy().entrySet().stream()
+            .anyMatch(of -> of.getValue().rows() > 0 && isAvailable(of.getKey()))
+        || clock.instant().isBefore(mixedUntil);
+  }
+
+  private boolean isAvailable(int policy) {
+    return policies.find(policy).orElseGet(policies::byDefault).consistency()
+        == Consistency.AVAILABLE;
   }
 
   /// Whether the rows have stayed, given the mark of the container's last change.
