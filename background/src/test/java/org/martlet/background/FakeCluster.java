@@ -321,16 +321,9 @@ public final class FakeCluster implements Transport {
       return read ? object.answer(method.equals("GET"), headers) : post(object, headers);
     }
     Timestamp at = Timestamp.parse(clock(headers));
-    String condition = headers.get("X-If-Delete-At");
-    if (condition != null && object == null) {
-      return Response.empty(404);
-    }
     FakeObject here = objects.computeIfAbsent(key(device, policy, path), key -> new FakeObject());
     if (!at.isAfter(here.data)) {
       return Response.empty(409, stored(here.data));
-    }
-    if (condition != null && !(here.isLive() && here.deleteAt() == Long.parseLong(condition))) {
-      return Response.empty(412);
     }
     boolean wasLive = here.isLive();
     FakeObject change = new FakeObject();
@@ -377,8 +370,7 @@ public final class FakeCluster implements Transport {
           if (name.startsWith("X-Object-")
               || name.startsWith("X-Backend-Register-")
               || name.equalsIgnoreCase(Attributes.CRYPTO)
-              || name.equals("X-Delete-At")
-              || name.equals("X-Static-Large-Object")) {
+              || name.equals("X-Delete-At")) {
             kept.put(name, value);
           }
         });

@@ -1,21 +1,15 @@
 package org.martlet.background;
 
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.Bytes;
-import java.io.IOException;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.TreeMap;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.RangeSelection;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.ManifestAppendix;
 
 /// One object on one device, by the object server's rules: three registers and a join.
 public final class FakeObject {
@@ -60,12 +54,10 @@ public final class FakeObject {
     }
   }
 
-  /// Makes it look as a proxy with keys stores it: noise, and for a manifest the appendix.
-  public void encrypt() throws IOException {
-    byte[] noise = new byte[body.length + 16];
-    new Random(1).nextBytes(noise);
-    boolean isManifest = headers.containsKey(Attributes.SLO_FLAG);
-    body = isManifest ? Bytes.concat(noise, ManifestAppendix.of(body)) : noise;
+  /// Makes it look as a proxy with keys stores it.
+  void encrypt() {
+    body = new byte[body.length + 16];
+    new Random(1).nextBytes(body);
     headers.put(Attributes.CRYPTO, "opaque");
   }
 
@@ -91,12 +83,6 @@ public final class FakeObject {
       told.set(BackendHeaders.CRC32C, headers.getOrDefault(BackendHeaders.CRC32C, crc));
     } else {
       told.set("Content-Length", body.length);
-    }
-    if (RangeSelection.of(request.get("Range"), body.length)
-        instanceof RangeSelection.Parts parts) {
-      ByteRange part = parts.ranges().getFirst();
-      return new Response(
-          206, told, Body.of(Arrays.copyOfRange(body, (int) part.start(), (int) part.end())));
     }
     return new Response(200, told, withBody ? Body.of(body) : Body.empty());
   }

@@ -26,12 +26,6 @@ final class FakeRows extends HashMap<ObjectPath, ListingRow> {
     merge(path, row, FakeRows::join);
   }
 
-  /// Whether an object is listed as deleted at a moment.
-  boolean isDeleted(ObjectPath path, Timestamp at) {
-    ListingRow row = get(path);
-    return row != null && row.deleted() && row.data().equals(at);
-  }
-
   private static ListingRow join(ListingRow a, ListingRow b) {
     ListingRow data = BY_DATA.compare(a, b) >= 0 ? a : b;
     ListingRow type = BY_TYPE.compare(a, b) >= 0 ? a : b;

@@ -36,6 +36,7 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.ManualClock;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.common.work.MisplacedContainers.Marked;
 import org.martlet.common.work.Page;
@@ -85,7 +86,7 @@ class ReconcilerTest {
         backends,
         () -> copier,
         List.of(cluster.local(device, new Source())),
-        new FakeClock(9_000));
+        new ManualClock(Instant.ofEpochSecond(9_000)));
   }
 
   private Response send(RingDevice device, Request request) throws ReplicaFault {
@@ -120,7 +121,7 @@ class ReconcilerTest {
             storage,
             new MajorityPages(storage),
             access,
-            new TimestampSource(new FakeClock(9_000)),
+            new TimestampSource(new ManualClock(Instant.ofEpochSecond(9_000))),
             ObjectConfig.defaults(),
             ByteSize.ofMiB(1),
             100,
@@ -632,7 +633,7 @@ class ReconcilerTest {
   }
 
   @Test
-  void anEncryptedObjectMovesAsItIsWithoutAKey() throws Exception {
+  void anEncryptedObjectMovesAsItIsWithoutAKey() {
     cluster.put(PRIMARIES, WRONG, OBJECT, WRITTEN, 0);
     for (int device : PRIMARIES) {
       cluster.on(device, WRONG, OBJECT).encrypt();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +16,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.martlet.background.FakeClock;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.event.EventKind;
@@ -25,13 +25,14 @@ import org.martlet.common.event.Webhook;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.runtime.ManualClock;
 
 /// Three replicas and a handoff, each with a sender, while devices and the receiver come and go.
 class EventSenderSimTest {
   private static final int DEVICES = 5;
   private static final int HANDOFF = 3;
 
-  private final FakeClock clock = new FakeClock(1_800_000_000);
+  private final ManualClock clock = new ManualClock(Instant.ofEpochSecond(1_800_000_000));
   private final FakeCluster cluster = new FakeCluster();
   private final List<Queue> queues = new ArrayList<>();
   private final List<EventSender> senders = new ArrayList<>();

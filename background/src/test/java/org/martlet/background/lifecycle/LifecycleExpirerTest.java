@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.background.Pauses;
 import org.martlet.background.ServiceStatus;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -74,7 +73,11 @@ class LifecycleExpirerTest {
     LifecycleExpirer service = world.service(0);
     world.before(
         request -> request.method().equals("DELETE"),
-        () -> Pauses.during(service, () -> world.rules(AFTER_A_DAY + "00")));
+        () -> {
+          service.gate().close();
+          world.rules(AFTER_A_DAY + "00");
+          service.gate().open();
+        });
     service.pass();
     assertThat(service.status().done()).isEqualTo(1);
     assertThat(service.status().errors()).isZero();
