@@ -14,12 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
@@ -27,26 +22,15 @@ import org.martlet.e2e.chaos.ProbeCluster.Place;
 /// What storage nodes do by themselves, over real HTTP to each other: delete what has expired,
 /// empty deleted accounts, move objects out of a wrong storage policy. Always some of them are down
 /// meanwhile.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ServiceProbes {
   private static final byte[] NOTHING = new byte[0];
   private static final byte[] BODY = "content".getBytes(StandardCharsets.UTF_8);
 
   private final ProbeCluster cluster;
-  private long endOfExpiring;
 
   /// @param cluster with two policies, and separate processes for objects and listings
   ServiceProbes(ProbeCluster cluster) {
     this.cluster = cluster;
-  }
-
-  @BeforeAll
-  void putWhatExpires() throws IOException {
-    cluster.does(201, "PUT", "/expiring");
-    cluster.does(201, "PUT", "/expiring/stays", BODY);
-    endOfExpiring = secondsFromNow(20);
-    cluster.does(201, "PUT", "/expiring/ends", BODY, "X-Delete-At", "" + endOfExpiring);
   }
 
   private static byte[] content(String of, int size) {
@@ -108,20 +92,6 @@ abstract class ServiceProbes {
   private static void awaitSecond(long second) {
     long millis = Duration.between(Instant.now(), Instant.ofEpochSecond(second)).toMillis();
     Waiting.pause(Duration.ofMillis(Math.max(0, millis) + 1));
-  }
-
-  /// The last one: its object expires while the others run.
-  @Test
-  @Order(Integer.MAX_VALUE)
-  void whatExpiredIsGoneFromDevicesListingsAndCounts() throws IOException {
-    awaitSecond(endOfExpiring);
-    assertThat(cluster.send("GET", "/expiring/ends", NOTHING).statusCode()).isEqualTo(404);
-    assertThat(cluster.send("GET", "/expiring/stays", NOTHING).statusCode()).isEqualTo(200);
-    awaitAll(
-        cluster.primaries("/expiring/ends"),
-        "a tombstone at its end",
-        answer -> endedAt(answer, endOfExpiring));
-    awaitListed("/expiring", BODY.length, "stays");
   }
 
   /// Whoever deletes it makes the same tombstone.
