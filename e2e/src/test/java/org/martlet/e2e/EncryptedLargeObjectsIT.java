@@ -428,12 +428,9 @@ class EncryptedLargeObjectsIT {
     EncryptedUpload open = upload("open", Mode.C).with("open");
     EncryptedUpload old = upload("film", Mode.C).with("replaced").again("old");
     String version = old.complete().versionId();
-    EncryptedUpload current = upload("film", Mode.KMS).with("new");
-    current.complete();
+    upload("film", Mode.KMS).with("new").complete();
 
-    assertThat(removeParts())
-        .as("an attempt and two records")
-        .containsExactly(old.id() + "/byte", old.id() + "/part", current.id() + "/part");
+    assertThat(removeParts()).as("each ledger names something that exists").isEmpty();
     assertThat(read("film", Mode.KMS)).isEqualTo("new");
     assertThat(
             s3.getObjectAsBytes(
@@ -452,7 +449,12 @@ class EncryptedLargeObjectsIT {
     s3.deleteObject(r -> r.bucket(bucket).key("film").versionId(version));
 
     assertThat(removeParts())
-        .containsExactly(open.id() + "/byte", open.id() + "/part", old.id() + "/byte");
+        .containsExactly(
+            open.id() + "/byte",
+            open.id() + "/part",
+            old.id() + "/byte",
+            old.id() + "/byte",
+            old.id() + "/part");
   }
 
   /// The beginnings of the names that were removed.
