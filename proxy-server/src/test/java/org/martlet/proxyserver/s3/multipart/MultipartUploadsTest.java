@@ -128,7 +128,7 @@ class MultipartUploadsTest {
       throws InterruptedException {
     SlowAnswers answers =
         new SlowAnswers(
-            failure -> new S3Exception(ErrorCode.SERVICE_UNAVAILABLE),
+            failure -> new S3Exception(ErrorCode.SERVICE_UNAVAILABLE, failure),
             executor,
             new SlowAnswers.Pace(patience, Duration.ofDays(1)));
     UploadCompletion completion = new UploadCompletion(uploads, answers, 3, lifecycle);
