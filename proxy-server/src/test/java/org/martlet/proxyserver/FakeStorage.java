@@ -17,11 +17,11 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.DeviceFormat;
 
 /// One storage server in memory: accounts, containers and objects as a proxy expects them, no

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
@@ -95,7 +94,7 @@ public final class DeviceAnswers {
           case NEWCOMER -> ", is a new primary";
           case LEFT -> ", is no primary any more";
         };
-    String reason = response.headers().get(Refused.REASON);
+    String reason = response.headers().get(BackendHeaders.REASON);
     return reason == null ? standing : " (" + cut(reason) + ")" + standing;
   }
 

@@ -25,7 +25,6 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -34,6 +33,7 @@ import org.martlet.common.http.link.FrameCodec;
 import org.martlet.common.http.link.Frames;
 import org.martlet.common.http.wire.BadMessage;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
 
 /// Reads single fields of a request to an object server.

@@ -162,6 +162,9 @@ public final class BackendHeaders {
   /// `yes`: an object PUT or DELETE that does not change a listing.
   public static final String NO_LISTING_UPDATE = "X-Backend-No-Listing-Update";
 
+  /// Repeats the text of a 401 or 5xx for the sender's log: a response to HEAD has no body.
+  public static final String REASON = "X-Backend-Reason";
+
   /// `true` in a response: something was refused for lack of space, see [Reserves].
   public static final String FULL = "X-Backend-Full";
 

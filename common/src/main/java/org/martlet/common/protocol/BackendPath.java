@@ -2,7 +2,6 @@ package org.martlet.common.protocol;
 
 import com.google.common.base.CharMatcher;
 import org.martlet.common.http.PercentCoding;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ObjectPath;
 
 /// The parts of the path in a request to a storage server:

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PeerKey;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;

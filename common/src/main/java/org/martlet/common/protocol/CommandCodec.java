@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Claim;

@@ -43,7 +43,7 @@ public record JudgedState(String clocks, Optional<VersionId> current, Timestamp 
     to.set(BackendHeaders.JUDGED, clocks + " " + front + " " + chosen + " " + newer);
   }
 
-  /// @throws org.martlet.common.http.Refused 400 if it is malformed
+  /// @throws Refused 400 if it is malformed
   public static Optional<JudgedState> in(Headers fields) {
     return BackendFields.words(
         fields,

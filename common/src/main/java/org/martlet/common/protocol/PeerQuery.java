@@ -1,7 +1,6 @@
 package org.martlet.common.protocol;
 
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ObjectHash;
 
 /// What object and container servers read alike in the query of a request between replicas. Invalid

@@ -51,7 +51,7 @@ public record RemovalIntent(VersionId version, Timestamp data, Timestamp clock, 
     to.set(name, version + " " + data + " " + clock + " " + kind);
   }
 
-  /// @throws org.martlet.common.http.Refused 400 if it is malformed
+  /// @throws Refused 400 if it is malformed
   public static Optional<RemovalIntent> in(Headers fields) {
     return in(fields, BackendHeaders.INTENT);
   }

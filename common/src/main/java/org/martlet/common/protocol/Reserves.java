@@ -2,7 +2,6 @@ package org.martlet.common.protocol;
 
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ObjectPath;
 
 /// Which names may use a device's reserve, and how a device says that it has no room.

@@ -11,7 +11,7 @@ import org.martlet.common.http.Headers;
 public record ServerTime(long server, long nanos) {
   /// Reads a field with any number of them, separated by commas.
   ///
-  /// @throws org.martlet.common.http.Refused 400 if it is malformed
+  /// @throws Refused 400 if it is malformed
   public static List<ServerTime> in(Headers fields, String name) {
     try {
       return Splitter.on(',')

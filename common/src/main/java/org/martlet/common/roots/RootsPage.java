@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.StrictJson;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 
 /// Answers `POST /devices.roots` for the devices of one service. A device that fails or is slow
 /// holds up no other: its answer is left out.

@@ -26,8 +26,6 @@ class BackendHeadersTest {
         }
       }
     }
-    // The package http lies below this one, and cannot use its constants.
-    spelled.removeIf(line -> line.startsWith("Refused.java: public static final String REASON "));
     assertThat(spelled)
         .isNotEmpty()
         .as("use the constants of BackendHeaders, or add one there")

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceCommand.Claim;

@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Bodies;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.Digest;
+import org.martlet.common.protocol.Refused;
 
 class RootsPageTest {
   private static final SortedMap<Integer, Digest> HELD =

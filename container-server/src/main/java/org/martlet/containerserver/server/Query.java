@@ -6,8 +6,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Refused;
 import org.martlet.containerserver.listing.ListingQuery;
 
 /// The parameters of a request's query. If one is repeated, the last one counts.

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.containerserver.listing.row.MetadataUpdate;
 

@@ -2,11 +2,11 @@ package org.martlet.containerserver.server;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.Standing;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.row.ListingKind;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.containerserver.listing.ListingQuery;
 import org.martlet.containerserver.server.device.ListingFormat;
 

@@ -24,10 +24,10 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.cluster.NodeClient;
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;

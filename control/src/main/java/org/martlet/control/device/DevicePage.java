@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendPath;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 
 /// `POST /devices/open/<device>` and `POST /devices/close/<device>`, signed, in front of a storage
 /// service: 204 when it is done, 202 if it goes on, 404 if the service has no such directory.

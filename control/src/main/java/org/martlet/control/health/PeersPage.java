@@ -12,11 +12,11 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.ring.Ring;
 import org.martlet.control.cluster.Cluster;
 

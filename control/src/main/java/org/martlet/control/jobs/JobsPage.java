@@ -10,12 +10,12 @@ import java.util.concurrent.Executor;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.martlet.storageservice.container.Failure;
 
 /// Shows and steers a [JobList]. All requests are signed;

@@ -11,12 +11,12 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,

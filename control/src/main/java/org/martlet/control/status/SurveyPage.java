@@ -12,11 +12,11 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.ring.RingSeal;
 
 /// Gives the surveys of this process to the consoles of others. All requests are signed;

@@ -3,7 +3,7 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.api.RingPlan;
 import org.martlet.control.capacity.CapacityHistory;

@@ -30,7 +30,6 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -39,6 +38,7 @@ import org.martlet.common.http.server.Loopback;
 import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.Refused;
 
 class LinkIT {
   private static final byte[] SECRET = "the secret of a cluster".getBytes(UTF_8);

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 
 /// Reads whole bodies into memory, within a budget that all requests share. A device that hangs can
 /// use only its own part of it.

@@ -3,7 +3,7 @@ package org.martlet.containerserver.server.device;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 
 /// The formats of a listing.
 public enum ListingFormat {

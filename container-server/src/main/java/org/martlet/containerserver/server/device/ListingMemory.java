@@ -7,7 +7,7 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.containerserver.listing.row.EntryCost;
 
 /// Limits the memory for listings on their way to clients, which may be slow, and for requests of

@@ -10,7 +10,7 @@ import org.martlet.containerserver.listing.row.ListingKind;
 /// - Source: `docs/adr/0025-majorities.md`.
 /// - Threads: those of the device; blocks on it only if it is no primary of the listing.
 public record Standings(ListingRings rings) {
-  /// @throws org.martlet.common.http.Refused 507 if the device is unavailable
+  /// @throws org.martlet.common.protocol.Refused 507 if the device is unavailable
   public Standing of(ListingDevice device, ListingKind kind, ObjectHash hash) throws ListingFault {
     DeviceState.Online online = device.online();
     if (online.store().isFilling(kind)) {

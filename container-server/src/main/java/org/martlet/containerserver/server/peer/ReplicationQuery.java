@@ -2,11 +2,11 @@ package org.martlet.containerserver.server.peer;
 
 import java.util.BitSet;
 import java.util.HexFormat;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.PeerQuery;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.replication.HashRange;
 import org.martlet.common.replication.ListingSummary;
 import org.martlet.common.replication.RowNames;

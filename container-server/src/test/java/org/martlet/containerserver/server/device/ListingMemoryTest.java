@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 
 /// Listings take memory within one budget, from their first entry until they are sent.
 class ListingMemoryTest {

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.Invariant;
 
 /// The memory for bodies on their way into volumes: one budget for all devices of a JVM.

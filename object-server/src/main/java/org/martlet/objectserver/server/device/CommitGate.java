@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.erasure.BodyId;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CodedBody;
+import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.budget.Priority;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.DeviceLane;
 
 /// The threads of one device. Blobs are written on threads of their own: their syncs take long, and

@@ -10,7 +10,7 @@ import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.StoreFault;

@@ -46,7 +46,7 @@ final class Events {
   /// The change, with the additions that the request asks for.
   ///
   /// @param condition must hold, unless the request has a promise to be the only one
-  /// @throws org.martlet.common.http.Refused 503 if the device may have forgotten promises
+  /// @throws org.martlet.common.protocol.Refused 503 if the device may have forgotten promises
   static Mutation attend(ChangeCall call, Guard condition, Mutation change) throws StoreFault {
     Guard guard = call.change().isClaimed() ? promised(call) : plain(call, condition);
     Optional<ObjectRecord> event = call.change().event().map(text -> event(call, text, change));

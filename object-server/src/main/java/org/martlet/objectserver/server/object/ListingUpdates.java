@@ -33,7 +33,7 @@ public final class ListingUpdates {
 
   /// The targets of the listing update for a request's change.
   ///
-  /// @throws org.martlet.common.http.Refused 400 if the number of the replica is invalid
+  /// @throws org.martlet.common.protocol.Refused 400 if the number of the replica is invalid
   DueTargets due(ChangeCall call) {
     if (!call.change().updatesListing()) {
       return DueTargets.NONE;

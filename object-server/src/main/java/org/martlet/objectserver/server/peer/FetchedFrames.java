@@ -10,7 +10,7 @@ import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.http.HttpFault;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.state.ObjectKey;

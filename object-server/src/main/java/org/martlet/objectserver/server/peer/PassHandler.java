@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.fragment.LastScan;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.store.StoreFault;
 

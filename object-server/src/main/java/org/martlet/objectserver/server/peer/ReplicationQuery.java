@@ -3,11 +3,11 @@ package org.martlet.objectserver.server.peer;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.PeerQuery;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.replication.RecordRange;
 
 /// The query of a request between replicas. Invalid values get 400.

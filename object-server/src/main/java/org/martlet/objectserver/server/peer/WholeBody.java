@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.BodyPump;
 import org.martlet.objectserver.server.device.Device;

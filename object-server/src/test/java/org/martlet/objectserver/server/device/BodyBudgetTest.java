@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.martlet.common.http.Refused;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.protocol.Refused;
 
 class BodyBudgetTest {
   private static final String A = "device a";

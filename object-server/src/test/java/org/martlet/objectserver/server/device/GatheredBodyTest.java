@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 
 class GatheredBodyTest {
   private static byte[] bytes(int size) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Refused;
+import org.martlet.common.protocol.Refused;
 
 class ObjectHeadersTest {
 

@@ -1,10 +1,13 @@
-package org.martlet.common.http;
+package org.martlet.common.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Response;
 
 class RefusedTest {
   @Test

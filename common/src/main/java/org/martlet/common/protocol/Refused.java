@@ -1,13 +1,13 @@
-package org.martlet.common.http;
+package org.martlet.common.protocol;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.Response;
 
 /// Ends the handling of a request with an unsuccessful answer; has no stack trace.
 public final class Refused extends RuntimeException {
-  /// Repeats the text of a 401 or 5xx for the sender's log: a response to HEAD has no body.
-  public static final String REASON = "X-Backend-Reason";
-
   private static final int MAX_REASON = 160;
   private static final long serialVersionUID = 1;
 
@@ -54,7 +54,9 @@ public final class Refused extends RuntimeException {
       String reason = Ascii.truncate(String.valueOf(getMessage()), MAX_REASON, "...");
       response
           .headers()
-          .set(REASON, CharMatcher.inRange(' ', '~').negate().replaceFrom(reason, '?').strip());
+          .set(
+              BackendHeaders.REASON,
+              CharMatcher.inRange(' ', '~').negate().replaceFrom(reason, '?').strip());
     }
     return response;
   }
