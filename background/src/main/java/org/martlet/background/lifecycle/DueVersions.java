@@ -74,7 +74,7 @@ final class DueVersions {
     if (Days.of(head.registerClock(Register.DISPLACED)) > wanted.last()) {
       return Outcome.STAYS;
     }
-    if (isMarker && container.owesMarker(listed.name(), head.data())) {
+    if (head.isMarker() && container.owesMarker(listed.name(), head.data())) {
       return Outcome.STAYS;
     }
     for (RingDevice device : container.present().holders()) {

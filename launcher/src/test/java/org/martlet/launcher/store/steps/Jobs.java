@@ -174,7 +174,7 @@ final class Jobs {
   }
 
   void forget(Bucket bucket) {
-    marks.remove(bucket);
+    rewrites.removeIf(target -> target.endsWith(query(bucket))); marks.remove(bucket);
     restores.remove(bucket);
   }
 }
