@@ -130,7 +130,8 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
     ObjectPath path =
         ObjectPath.object(listing.account(), String.valueOf(listing.container()), row.name());
     try {
-      ObjectMove.Listing rows = changed -> mayMove(listing, row) && majorities.list(container, changed);
+      ObjectMove.Listing rows =
+          changed -> mayMove(listing, row) && majorities.list(container, changed);
       ObjectMove.Outcome outcome = move.move(path, row, right, rows);
       boolean done = outcome == ObjectMove.Outcome.MOVED && rows.has(ObjectMove.moved(row, right));
       if (done) {
@@ -145,7 +146,11 @@ public final class Reconciler extends DeviceService<MisplacedSource> {
     }
   }
 
-/// A write under `available` must first bring its deleted container back. In a `strong` policy it
-/// would pass for a failed one, and be removed when the container is created again.
-private boolean mayMove(ObjectPath container, ListingRow row) throws ReplicaFault { return row.deleted() || backends.cluster().withoutMajority().isStrong(row.policy()) || majorities.settings(container).contains(BackendHeaders.POLICY_INDEX); }
+  /// A write under `available` must first bring its deleted container back. In a `strong` policy it
+  /// would pass for a failed one, and be removed when the container is created again.
+  private boolean mayMove(ObjectPath container, ListingRow row) throws ReplicaFault {
+    return row.deleted()
+        || backends.cluster().withoutMajority().isStrong(row.policy())
+        || majorities.settings(container).contains(BackendHeaders.POLICY_INDEX);
+  }
 }

@@ -9,15 +9,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.MisplacedSource;
 import org.martlet.background.Reconciler;
 import org.martlet.background.ReconcilerConfig;
-import org.martlet.background.backend.Majorities;
-import org.martlet.background.backend.Place;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -29,12 +26,10 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
-import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.runtime.Waiting;
 
 /// Writes reach the devices after the deletion of their bucket, and no proxy takes them back.
 class LostWritesIT extends CopyCase {
@@ -77,16 +72,15 @@ class LostWritesIT extends CopyCase {
     assertThat(s3("GET", "/plain", "").statusCode()).isEqualTo(200);
   }
 
-  
-
   /// The bucket was created on both sides of a broken network, and deleted on the empty one.
   @Test
-  
   void oneOfAnAvailablePolicyStaysInAStrongBucket() throws Exception {
     createAndDelete("gold");
     write(1, "plain", "PUT");
-    reconcile(); send("PUT", bucket, "");
-    reconcile(); assertThat(get(bucket + "/plain")).isEmpty();
+    reconcile();
+    send("PUT", bucket, "");
+    reconcile();
+    assertThat(get(bucket + "/plain")).isEmpty();
   }
 
   @Test
@@ -103,13 +97,11 @@ class LostWritesIT extends CopyCase {
         begun.internal(),
         Register.LEGAL_HOLD.header(),
         "ON");
-    
+
     send("PUT", bucket, "");
     write(0, "late", "PUT", "X-Timestamp", begun.internal());
     assertThat(get(bucket).lines()).containsExactly("late", "locked");
   }
-
-  
 
   private void reconcile() {
     Duration wait = Duration.ofMinutes(1);
@@ -126,12 +118,8 @@ class LostWritesIT extends CopyCase {
     }
     var reconciler =
         new Reconciler(
-            ReconcilerConfig.DEFAULT,
-            devices,
-            service.layers()::copier,
-            
-            all,
-            Instant::now);
+            ReconcilerConfig.DEFAULT, devices, service.layers()::copier, all, Instant::now);
+
     reconciler.pass();
     assertThat(reconciler.status().lastError()).isEmpty();
   }
