@@ -174,7 +174,8 @@ final class Jobs {
   }
 
   void forget(Bucket bucket) {
-    rewrites.removeIf(target -> target.endsWith(query(bucket))); marks.remove(bucket);
+    rewrites.removeIf(target -> target.endsWith(query(bucket)));
+    marks.remove(bucket);
     restores.remove(bucket);
   }
 }
