@@ -11,8 +11,8 @@ public record LifecycleConfig(Duration interval, int concurrency) {
   public static final LifecycleConfig DEFAULT = new LifecycleConfig(Duration.ofHours(1), 0);
 
   /// Removals at once share their requests to each server, and the syncs of its disks. One has
-  /// about five steps, each of which sends a batch to every server.
-  private static final int FOR_A_SERVER = 16;
+  /// up to seven steps, each of which sends a batch to every server.
+  private static final int FOR_A_SERVER = 24;
 
   /// Far more than the threads of one take, so that all leave most of the heap to others.
   private static final int HEAP_FOR_ONE = 256 << 10;

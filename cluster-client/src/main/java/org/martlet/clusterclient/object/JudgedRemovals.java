@@ -35,9 +35,11 @@ import org.martlet.common.runtime.TimestampSource;
 /// - Source: `docs/adr/0070-services-remove-what-they-judged.md`.
 /// - Threads: any; blocks.
 public final class JudgedRemovals {
-  /// A removal may miss its deadline, and a claim may be outbid by the object, a lock and a
-  /// promise.
+  /// A claim may be outbid by the object, a lock and a promise.
   private static final int ATTEMPTS = 6;
+
+  /// Enough for the widest [DeadlineWindow] to shrink to its least.
+  private static final int DEADLINES = 12;
 
   private final StorageCluster cluster;
   private final StorageCluster prompt;
@@ -228,21 +230,25 @@ public final class JudgedRemovals {
         answers = rounds.send(request, List.of(), took);
         return answers.stream().anyMatch(took);
       }
-      for (int attempt = 1; attempt <= ATTEMPTS && sendLeased(request, took); attempt++) {
-        boolean isTaken = answers.stream().anyMatch(took);
-        if (isTaken || !any(408)) {
-          return isTaken;
+      for (int attempt = 1; attempt <= DEADLINES; attempt++) {
+        if (sendLeased(request, took) && !isLate(took)) {
+          return answers.stream().anyMatch(took);
         }
       }
       return false;
     }
 
+    private boolean isLate(Predicate<BackendAnswer> took) {
+      return any(408) && answers.stream().noneMatch(took);
+    }
+
     /// The clocks are read before the lease, so a stall in between only makes the deadlines
     /// earlier.
     ///
-    /// @return false if the lease has ended, and nothing was sent
+    /// @return false if nothing was sent: the lease has ended, or its renewal was too slow
     private boolean sendLeased(BackendRequest request, Predicate<BackendAnswer> took)
         throws InterruptedException {
+      DeadlineWindow.Outcome outcome = DeadlineWindow.Outcome.NOT_SENT;
       window.enter();
       try {
         List<ServerTime> now = clocks.now(answers);
@@ -257,9 +263,10 @@ public final class JudgedRemovals {
                 Joiner.on(',').join(Lists.transform(now, time -> time.plusNanos(left))));
         answers = new PrimaryRounds(prompt, rounds.placement()).send(request, List.of(), took);
         clocks.now(answers);
+        outcome = isLate(took) ? DeadlineWindow.Outcome.LATE : DeadlineWindow.Outcome.IN_TIME;
         return true;
       } finally {
-        window.leave(any(408));
+        window.leave(outcome);
       }
     }
 

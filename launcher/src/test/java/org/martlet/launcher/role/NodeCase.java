@@ -174,8 +174,12 @@ abstract class NodeCase {
     return 3;
   }
 
+  Cluster load(Path file) throws Exception {
+    return ServerFiles.cluster(file);
+  }
+
   void startServers() throws Exception {
-    cluster = ServerFiles.cluster(root.resolve("cluster.toml"));
+    cluster = load(root.resolve("cluster.toml"));
     running = new Running();
     KeyValueConfig memory = new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64);
     runtime =
