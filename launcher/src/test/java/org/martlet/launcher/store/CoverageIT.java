@@ -50,7 +50,7 @@ class CoverageIT {
           Map.entry("REMOVE", "DELETE /v1/\\w+/\\w+ "),
           Map.entry("DELETE_MANY", "bulk-delete"),
           Map.entry("EXTRACT", "extract-archive"),
-          Map.entry("PUT", "PUT \\S+/plain/a \\{}"),
+          Map.entry("PUT", "PUT \\S+/plain/a \\{X-Object-Meta-Note=first}"),
           Map.entry("PUT_MANIFEST", "manifest=put"),
           Map.entry("PUT_COPY", "X-Copy-From"),
           Map.entry("COPY", "COPY .*Destination"),
