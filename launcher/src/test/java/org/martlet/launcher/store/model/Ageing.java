@@ -55,6 +55,8 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
                     .map(rank -> rank.isOpen() ? clocks.now() : rank.until())
                     .toList())
             .plusNanos(1);
+    // While a write is open, the place moves with each step. One deletion spans them all.
+    boolean isOpen = version.write.isOpen();
     for (boolean isNull : kinds(version)) {
       Version deletion =
           name.versions.stream()
@@ -62,7 +64,7 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
                   one ->
                       one.hides == version
                           && one.isNull() == isNull
-                          && one.write.from.equals(place)
+                          && (one.write.until().equals(place) || (isOpen && !one.wasRead))
                           && !one.mayBeRemovedByClient())
               .findFirst()
               .orElseGet(
@@ -78,6 +80,7 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
                     name.versions.add(made);
                     return made;
                   });
+      deletion.write.extendTo(place);
       deletion.written = deletion.written.or(licence);
     }
   }

@@ -56,6 +56,10 @@ public final class Attempt {
     return doubts.getLast();
   }
 
+  void extendTo(Instant later) {
+    until = later.isAfter(until) ? later : until;
+  }
+
   Instant until() {
     return until;
   }
