@@ -2,6 +2,9 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
+import org.martlet.cli.ring.RingCommand;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
@@ -30,6 +34,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.ring.RingLook;
+import picocli.CommandLine;
 
 /// Rings move all names away from `d2`, which alone has an old object.
 @Tag("repair")
@@ -65,6 +70,7 @@ class HeldRecordsIT extends NodeCase {
     Waiting.await("the end of the change", () -> look().done());
     assertThat(objectionTo(3)).isEmpty();
     assertThat(objectionTo(2).orElseThrow()).contains("/d2 holds old records");
+    assertThatPushRefuses(withThird(2));
 
     moveAway(3, 0);
     for (RingDevice device : place("deleted").primaries()) {
@@ -103,12 +109,28 @@ class HeldRecordsIT extends NodeCase {
         Map.of("object", ring().current()));
   }
 
-  /// To a ring with twice the partitions, whose third primary is this device.
+  private void assertThatPushRefuses(Ring next) throws IOException {
+    Path file = Files.createDirectory(root.resolve("next")).resolve("object.ring.gz");
+    RingFile.write(file, next);
+    StringWriter err = new StringWriter();
+    int code =
+        new CommandLine(new RingCommand())
+            .setErr(new PrintWriter(err))
+            .execute("push", "--cluster", root.resolve("cluster.toml").toString(), file.toString());
+
+    assertThat(err.toString()).contains("nothing was pushed", "/d2 holds old records");
+    assertThat(code).isOne();
+    assertThat(ring().current().version()).isLessThan(next.version());
+  }
+
   private Optional<String> objectionTo(int third) {
+    return look().holders().objection(Map.of("object", withThird(third)));
+  }
+
+  /// A ring with twice the partitions, whose third primary is this device.
+  private Ring withThird(int third) {
     int[][] rows = {{0, 0, 0, 0}, {1, 1, 1, 1}, {3, third, 3, third}};
-    return look()
-        .holders()
-        .objection(Map.of("object", Ring.of(2, ring().current().devices(), rows, 3)));
+    return Ring.of(2, ring().current().devices(), rows, 3);
   }
 
   private RingHolder ring() {

@@ -39,6 +39,7 @@ class ReturningDiskIT extends NodeCase {
         commit_window = "3 s"
         """,
         StandardOpenOption.APPEND);
+    writeRing("container", 1, 2, 0);
     writeRing("object", 1, 4, 0, 1, 2);
     writeRing("object-1", 1, 3, 0, 1, 2);
     writeRing("fragments-1", 1, 6, 3, 4, 5);
@@ -93,6 +94,10 @@ class ReturningDiskIT extends NodeCase {
     assertAcknowledgedObjects();
 
     assertThat(body(3, "new")).isEmpty();
+
+    assertThat(get("/AUTH_test/c").lines()).as("with the row of an orphan").contains("new");
+    assertThat(request("DELETE", "/v1" + C + "new", "").statusCode()).isEqualTo(404);
+    assertThat(get("/AUTH_test/c").lines()).doesNotContain("new");
   }
 
   private void assertAcknowledgedObjects() throws ReplicaFault {
