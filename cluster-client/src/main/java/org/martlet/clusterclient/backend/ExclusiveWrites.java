@@ -1,5 +1,6 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -23,6 +24,7 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.Fence;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Standing;
 
@@ -98,6 +100,24 @@ public final class ExclusiveWrites {
               .collect(Collectors.toMap(device -> device, device -> Standing.VOTER)));
     }
 
+    /// Whether a device that has not promised may have a write which the change would replace.
+    public boolean needsFence() {
+      return !promises.hasHeardAll;
+    }
+
+    public Fence earlierFence() {
+      return newestFence(promises.told);
+    }
+
+    public Fence fence() {
+      return earlierFence().next(at, promises.states);
+    }
+
+    /// Whether this has found all states that another claim or look has found.
+    public boolean hasSeenAllOf(Claim other) {
+      return promises.states.containsAll(other.promises.states);
+    }
+
     /// Whether all primaries have promised.
     public boolean isOfAll() {
       return promises.told.size() >= promises.placement.replicas();
@@ -110,6 +130,7 @@ public final class ExclusiveWrites {
   /// @param witness a device that has the current object
   /// @param rules when the change is accepted
   /// @param told the answers of the devices
+  /// @param hasHeardAll whether each device has promised or left
   record Promises(
       Placement placement,
       Set<Timestamp> states,
@@ -117,7 +138,8 @@ public final class ExclusiveWrites {
       List<BackendNode> promisers,
       BackendNode witness,
       WriteRules rules,
-      List<Headers> told) {}
+      List<Headers> told,
+      boolean hasHeardAll) {}
 
   /// The result of a claim.
   public sealed interface Answer {
@@ -219,10 +241,24 @@ public final class ExclusiveWrites {
             promised.stream().flatMap(answer -> answer.node().stream()).toList(),
             newest.node().orElseThrow(),
             rules(placement, nodes, new MajorityRule(electorate, left, Consistency.STRONG)),
-            promised.stream().map(BackendAnswer::headers).toList());
-    boolean isSettled =
-        isHeard(electorate, answers, answer -> promises(answer) && isSame(answer, newest));
+            promised.stream().map(BackendAnswer::headers).toList(),
+            Sets.union(keys(answers, ExclusiveWrites::promises), left).size() == members.size());
+    Fence fence = newestFence(promises.told);
+    boolean isUnanimous = promises.states.size() == 1 && promises.hasHeardAll;
+    Predicate<BackendAnswer> supports =
+        answer ->
+            promises(answer)
+                && isSame(answer, newest)
+                && (isUnanimous || !fence.excludes(seen(answer)));
+    boolean isSettled = isHeard(electorate, answers, supports);
     return new Answer.Promised(new Claim(at, seen(newest), newest.headers(), isSettled, promises));
+  }
+
+  private static Fence newestFence(List<Headers> told) {
+    return told.stream()
+        .flatMap(headers -> Fence.in(headers).stream())
+        .max(Comparator.comparing(Fence::at))
+        .orElse(Fence.NONE);
   }
 
   static WriteRules rules(Placement placement, List<BackendNode> nodes, MajorityRule majority) {

@@ -32,8 +32,8 @@ final class WriteBack {
   private static final Logger LOG = LoggerFactory.getLogger(WriteBack.class);
   private static final int MAX_RUNNING = 256;
 
-  /// The versions of a state, the name's own record, its choice and its claim.
-  private static final int MAX_RECORDS = ShownState.MAX_VERSIONS + 3;
+  /// The versions of a state, the name's own record, its choice, its claim and its fence.
+  private static final int MAX_RECORDS = ShownState.MAX_VERSIONS + 4;
 
   private record Name(int policy, ObjectHash hash, Optional<VersionId> version) {}
 

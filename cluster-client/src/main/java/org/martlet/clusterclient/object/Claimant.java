@@ -32,6 +32,30 @@ public final class Claimant {
   Optional<Claim> claim(Placement placement, DeviceCommand.Claim command)
       throws InterruptedException, Refusal {
     Timestamp at = target.unique(timestamps.nextAfter(above));
+    return ask(placement, command, at);
+  }
+
+  /// Keeps clients from reading a write that only a silent primary has: see [Fence].
+  ///
+  /// @return false if the claim must be repeated
+  boolean fence(Placement placement, Claim claim) throws InterruptedException, Refusal {
+    return ask(placement, DeviceCommand.Claim.storing(claim.fence()), claim.at())
+        .filter(claim::hasSeenAllOf)
+        .isPresent();
+  }
+
+  /// Puts the earlier fence back, once it is certain that no device gets the change. If that fails,
+  /// more stays excluded than necessary.
+  void withdrawFence(Placement placement, Claim claim) throws InterruptedException {
+    Timestamp next = new Timestamp(claim.at().ticks(), claim.at().offset() + 1);
+    writes.claim(
+        placement,
+        target.request(DeviceCommand.Claim.storing(claim.earlierFence()).at(next)),
+        next);
+  }
+
+  private Optional<Claim> ask(Placement placement, DeviceCommand.Claim command, Timestamp at)
+      throws InterruptedException, Refusal {
     return switch (writes.claim(placement, target.request(command.at(at)), at)) {
       case Answer.Outbid outbid -> {
         above = outbid.by();

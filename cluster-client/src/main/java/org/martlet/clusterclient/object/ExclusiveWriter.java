@@ -77,11 +77,28 @@ public final class ExclusiveWriter {
   /// @param repeatable whether the change can be sent more than once
   public <T> T run(Target target, Condition condition, boolean repeatable, Change<T> change)
       throws InterruptedException, Refusal {
-    Lock turn = turns.get(target.path());
-    boolean waits = repeatable && !turn.tryLock();
-    boolean has = repeatable && (!waits || turn.tryLock(TURN_SECONDS, TimeUnit.SECONDS));
+    return inTurn(new Run<>(target, condition, repeatable, change));
+  }
+
+  /// Claims a name in a settled state, and writes nothing.
+  ///
+  /// @return the clock of the promise
+  public Timestamp barrier(Target target) throws InterruptedException, Refusal {
+    Run<Timestamp> run =
+        new Run<>(
+            target,
+            current -> Optional.empty(),
+            true,
+            claim -> new Sent<>(claim.at(), claim.isSettled() ? Outcome.TAKEN : Outcome.REFUSED));
+    run.replaces = false;
+    return inTurn(run);
+  }
+
+  private <T> T inTurn(Run<T> run) throws InterruptedException, Refusal {
+    Lock turn = turns.get(run.target.path());
+    boolean waits = run.repeatable && !turn.tryLock();
+    boolean has = run.repeatable && (!waits || turn.tryLock(TURN_SECONDS, TimeUnit.SECONDS));
     try {
-      Run<T> run = new Run<>(target, condition, repeatable, change);
       // The writer that had the turn before has probably won.
       run.looksFirst = waits;
       return run.go();
@@ -111,6 +128,7 @@ public final class ExclusiveWriter {
     /// Whether to look before the next claim. That costs devices less, and disturbs no rival.
     private boolean looksFirst;
 
+    private boolean replaces = true;
     private int foundHalfDone;
     private int hurried;
 
@@ -145,7 +163,7 @@ public final class ExclusiveWriter {
         }
       }
       Optional<Claim> claim = claimant.claim(placement, CLAIM);
-      return claim.isPresent() ? decide(claim.get()) : Optional.empty();
+      return claim.isPresent() ? decide(placement, claim.get()) : Optional.empty();
     }
 
     /// Whether to write over what the devices have. Ends the operation if the condition does not
@@ -164,7 +182,8 @@ public final class ExclusiveWriter {
       return !looksFirst;
     }
 
-    private Optional<T> decide(Claim claim) throws InterruptedException, Refusal {
+    private Optional<T> decide(Placement placement, Claim claim)
+        throws InterruptedException, Refusal {
       if (known.isEmpty()) {
         if (!mayReplace(claim)) {
           return Optional.empty();
@@ -173,7 +192,15 @@ public final class ExclusiveWriter {
         // The change may have been stored and replaced since, or may still appear.
         throw Refusal.unavailable("the name has changed after a write with an unknown outcome");
       }
+      boolean fences = replaces && claim.needsFence();
+      if (fences && !claimant.fence(placement, claim)) {
+        claimant.withdrawFence(placement, claim);
+        return Optional.empty();
+      }
       Sent<T> sent = change.send(claim);
+      if (fences && sent.outcome == Outcome.REFUSED) {
+        claimant.withdrawFence(placement, claim);
+      }
       if (sent.outcome == Outcome.TAKEN) {
         return Optional.of(sent.result);
       }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -92,6 +93,10 @@ public final class Agreement {
       return phase == Phase.OPEN || phase == Phase.SLOW;
     }
 
+    boolean isFenced() {
+      return state != null && state.isFenced() && standing != Standing.LEFT;
+    }
+
     boolean shows(ShownState other) {
       return state != null && (standing == Standing.LEFT || state.isSame(other));
     }
@@ -148,11 +153,18 @@ public final class Agreement {
       return new Await(open == requests.size() ? Math.min(2, open) : 1);
     }
     if (areHeard(this::isOfThisLook)) {
-      return new Differ(isLasting());
+      return needsSlow() ? new AwaitSlow() : new Differ(isLasting());
     }
     return areHeard(one -> isOfThisLook(one) || one.isRunning())
         ? new AwaitSlow()
         : new NoMajority();
+  }
+
+  /// A majority agrees on a fenced state, so another look at it would change nothing.
+  private boolean needsSlow() {
+    return !differ(shown())
+        && !suffice(this::isOfThisLook)
+        && suffice(one -> isOfThisLook(one) || one.isRunning());
   }
 
   private int distanceOf(int request) {
@@ -180,11 +192,11 @@ public final class Agreement {
         one ->
             one.shows(state)
                 && (isOfFormer(one) ? one.answeredAfter <= first : one.number >= first);
-    if (areHeard(one -> one.standing != Standing.LEFT && shows.test(one))) {
+    if (suffice(one -> one.standing != Standing.LEFT && shows.test(one))) {
       return true;
     }
     return !left.isEmpty()
-        && areHeard(
+        && suffice(
             one ->
                 one.standing == Standing.LEFT || (shows.test(one) && one.knownLeft == left.size()));
   }
@@ -278,7 +290,7 @@ public final class Agreement {
   private boolean mayBeEnough(Predicate<Request> group) {
     return count(one -> one.phase == Phase.OPEN) > 0
         && count(one -> group.test(one) && mayServe(one)) > 0
-        && areHeard(group);
+        && suffice(group);
   }
 
   /// Whether a request of this look has brought what the client wants, or soon will.
@@ -338,10 +350,20 @@ public final class Agreement {
   /// Whether the devices of these requests are a majority. One that has not answered counts as a
   /// voter.
   private boolean areHeard(Predicate<Request> group) {
+    return isMajority(group, one -> one.standing);
+  }
+
+  /// Whether they are enough to return what they show. For a fenced state, that takes all
+  /// primaries: only then can none have or take the conditional write.
+  private boolean suffice(Predicate<Request> group) {
+    return isMajority(group, one -> one.isFenced() ? Standing.FILLING : one.standing);
+  }
+
+  private boolean isMajority(Predicate<Request> group, Function<Request, Standing> standing) {
     Map<String, Standing> devices = new HashMap<>();
     for (Request request : requests) {
       if (group.test(request)) {
-        devices.merge(request.device, request.standing, Agreement::better);
+        devices.merge(request.device, standing.apply(request), Agreement::better);
       }
     }
     return !devices.isEmpty() && electorate.isHeard(devices);

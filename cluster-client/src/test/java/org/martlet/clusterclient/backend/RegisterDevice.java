@@ -23,6 +23,7 @@ import org.martlet.common.protocol.DeviceCommand.Claim;
 import org.martlet.common.protocol.DeviceCommand.Delete;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.Put;
+import org.martlet.common.protocol.Fence;
 import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.MergeResult;
@@ -38,6 +39,10 @@ final class RegisterDevice {
   private record Merged(ObjectHash name, RecordClocks clocks) {}
 
   private final Map<ObjectHash, RegisterState> states = new HashMap<>();
+
+  private record StoredFence(Timestamp at, Fence fence) {}
+
+  private final Map<ObjectHash, StoredFence> fences = new HashMap<>();
 
   /// The changes that other devices have brought.
   private final Set<Merged> merged = new HashSet<>();
@@ -66,6 +71,11 @@ final class RegisterDevice {
   /// Takes over what another device has, as replication does.
   void merge(RegisterDevice other) {
     other.states.forEach(this::merge);
+    other.fences.forEach(this::keep);
+  }
+
+  private void keep(ObjectHash name, StoredFence fence) {
+    fences.merge(name, fence, (old, other) -> other.at().isAfter(old.at()) ? other : old);
   }
 
   void merge(ObjectHash name, RegisterState brought) {
@@ -85,6 +95,13 @@ final class RegisterDevice {
         List.of("GET", "HEAD").contains(request.method())
             ? read(state(name(request)), request)
             : change(name(request), decode(request), body, standing);
+    Fence fence =
+        fences.getOrDefault(name(request), new StoredFence(Timestamp.ZERO, Fence.NONE)).fence();
+    if (request.headers().contains(BackendHeaders.CLAIM)) {
+      response.headers().set(BackendHeaders.FENCE, fence.text());
+    } else if (state(name(request)).isRecord() && fence.overtakes(state(name(request)).at())) {
+      response.headers().set(BackendHeaders.FENCED, "true");
+    }
     standing.write(response.headers());
     return response;
   }
@@ -177,6 +194,12 @@ final class RegisterDevice {
     Optional<Response> refusal = refusal(old, change, standing);
     if (refusal.isPresent()) {
       return refusal.get();
+    }
+    if (change.command() instanceof Claim claim && claim.fence().isPresent()) {
+      if (old.promised().isAfter(at) && claim.fence().get().at().equals(at)) {
+        return conflict(old.promised());
+      }
+      keep(name, new StoredFence(at, claim.fence().get()));
     }
     states.put(name, old.merge(wanted));
     return switch (change.command()) {

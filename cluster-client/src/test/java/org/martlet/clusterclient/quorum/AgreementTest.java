@@ -45,6 +45,19 @@ class AgreementTest {
   }
 
   @Test
+  void aFencedStateNeedsAllPrimariesHoweverSlow() {
+    Headers fenced = Headers.of(BackendHeaders.STATE, "x", BackendHeaders.FENCED, "true");
+    steps();
+    shows(0, "x");
+    agreement.answered(1, Standing.VOTER, ShownState.of(204, fenced));
+    assertThat(steps()).containsExactly(state("c"), new Await(1));
+    agreement.slow();
+    assertThat(steps()).containsExactly(new AwaitSlow());
+    agreement.answered(2, Standing.VOTER, ShownState.of(204, fenced));
+    assertThat(steps()).containsExactly(new Use(0));
+  }
+
+  @Test
   void oneReplicaIsItsOwnMajority() {
     agreement =
         new Agreement(new Electorate(List.of(Set.of("a"))), List.of("a"), Set.of(), device -> 0);

@@ -9,7 +9,7 @@ public enum Facet {
   OWN(0),
   /// The version that was made current.
   CHOICE(1),
-  /// The newest exclusive write that the device promised.
+  /// The newest exclusive write that the device promised, or the newest fence.
   CLAIM(2),
   /// A version: a body or a delete marker.
   VERSION(3),

@@ -311,6 +311,12 @@ public final class BackendHeaders {
   /// answer without a promise.
   public static final String CLAIM = "X-Backend-Claim";
 
+  /// With a `look`: the [Fence] to store first. In the 202 to a [#CLAIM]: the one that is stored.
+  public static final String FENCE = "X-Backend-Fence";
+
+  /// `true` in the response to a read: the device's [Fence] excludes the state that it shows.
+  public static final String FENCED = "X-Backend-Fenced";
+
   /// In any answer of a device that has no full vote about the name: see [Standing].
   public static final String STANDING = "X-Backend-Standing";
 

@@ -166,6 +166,7 @@ public final class CommandCodec {
         write(claim.version(), to);
         flag(BackendHeaders.BYPASS, claim.bypass(), to);
         to.add(BackendHeaders.CLAIM, claim.promises() ? TRUE : "look");
+        claim.fence().ifPresent(fence -> to.add(BackendHeaders.FENCE, fence.text()));
       }
       case Decide decide -> {
         write(decide.registers(), to);
@@ -330,11 +331,19 @@ public final class CommandCodec {
             : Optional.empty());
   }
 
+  private static Optional<Fence> fence(Headers from) {
+    try {
+      return Fence.in(from);
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, BackendHeaders.FENCE + " must be two or more timestamps");
+    }
+  }
+
   private static DeviceCommand post(Headers from) {
     Optional<VersionId> version = BackendFields.version(from);
     boolean bypass = isTrue(from, BackendHeaders.BYPASS);
     if (from.contains(BackendHeaders.CLAIM)) {
-      return new Claim(version, isTrue(from, BackendHeaders.CLAIM), bypass);
+      return new Claim(version, isTrue(from, BackendHeaders.CLAIM), bypass, fence(from));
     }
     Map<Register, String> registers = registers(from);
     boolean mayRemove =

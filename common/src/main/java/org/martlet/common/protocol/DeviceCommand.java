@@ -90,8 +90,17 @@ public sealed interface DeviceCommand {
   /// @param version if it is lockable, the response also has its [VersionStanding]
   /// @param promises whether the device must refuse older exclusive writes from now on
   /// @param bypass whether a `GOVERNANCE` retention counts as no lock in the standing
-  record Claim(Optional<VersionId> version, boolean promises, boolean bypass)
-      implements DeviceCommand {}
+  /// @param fence to store before a look, unless a later claim has come
+  record Claim(Optional<VersionId> version, boolean promises, boolean bypass, Optional<Fence> fence)
+      implements DeviceCommand {
+    public Claim(Optional<VersionId> version, boolean promises, boolean bypass) {
+      this(version, promises, bypass, Optional.empty());
+    }
+
+    public static Claim storing(Fence fence) {
+      return new Claim(Optional.empty(), false, false, Optional.of(fence));
+    }
+  }
 
   /// The second step for a lockable version, see ADR 16: changes its locks, or decides to remove
   /// it. It needs [DeviceChange#claimed].

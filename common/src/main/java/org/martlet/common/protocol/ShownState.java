@@ -24,7 +24,10 @@ public final class ShownState {
   /// Null from a server of an earlier release, and in the response to an invalid request.
   private final @Nullable String digest;
 
-  private ShownState(int status, ObjectHead head, @Nullable String digest) {
+  private final boolean isFenced;
+
+  private ShownState(int status, ObjectHead head, @Nullable String digest, boolean isFenced) {
+    this.isFenced = isFenced;
     this.status = status;
     this.head = head;
     this.digest = digest;
@@ -32,7 +35,15 @@ public final class ShownState {
 
   public static ShownState of(int status, Headers headers) {
     return new ShownState(
-        status, ObjectHead.of(status, headers), headers.get(BackendHeaders.STATE));
+        status,
+        ObjectHead.of(status, headers),
+        headers.get(BackendHeaders.STATE),
+        headers.contains(BackendHeaders.FENCED));
+  }
+
+  /// Whether the device's [Fence] excludes it. That is no part of the state.
+  public boolean isFenced() {
+    return isFenced;
   }
 
   /// Without two digests, this compares what both responses have.

@@ -199,6 +199,12 @@ class CommandCodecTest {
             "POST",
             head("X-Backend-Claim: look", HIDDEN)),
         arguments(
+            Claim.storing(Fence.parse("2,0,1")).at(AT),
+            "POST",
+            head(
+                "X-Backend-Claim: look; X-Backend-Fence: 0000000002.00000,0000000000.00000,0000000001.00000",
+                HIDDEN)),
+        arguments(
             new Delete(Versioning.NEVER).at(AT).withEvent(Optional.of("event=x")),
             "DELETE",
             head("X-Backend-Event: event=x", STAMP)),

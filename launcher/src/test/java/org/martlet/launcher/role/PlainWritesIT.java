@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +57,8 @@ import org.martlet.common.protocol.DeviceCommand.MakeCurrent;
 import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
+import org.martlet.common.protocol.Fence;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
@@ -285,43 +288,141 @@ class PlainWritesIT {
     assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("conditional");
   }
 
-  /// A known fault, which `docs/durability.md` lists. The conditional write has expected no object.
-  @Test
-  void aWriteThatWasReadCanBeReplacedByAConditionalOneThatHasNotSeenIt() throws Exception {
-    store(List.of(2), put(Versioning.NEVER, "plain").at(ahead(1)));
-    store(List.of(0, 1), CLAIM.at(ahead(2)));
-    store(List.of(0), claimed(Versioning.NEVER, ahead(2)));
+  @ParameterizedTest
+  @EnumSource
+  void aWriteIsNotReadWhileAConditionalOneMayReplaceItUnseen(Versioning versioning)
+      throws Exception {
+    store(List.of(2), put(versioning, "plain").at(ahead(-1)));
+    FutureTask<Integer> read = new FutureTask<>(() -> statusWithout(0));
 
-    assertThat(textWithout(0)).isEqualTo("plain");
-    assertThat(textWithout(2)).isEqualTo("conditional");
-  }
+    createWithout(2, versioning, read);
 
-  /// The same fault. The writer finds its own first attempt, and sends it again.
-  @Test
-  void suchAConditionalWriteCanBeAcknowledged() throws Exception {
-    store(List.of(2), put(Versioning.NEVER, "plain").at(ahead(-1)));
-    devices.away.add(2);
-    StorageCluster proxy = devices.proxy(Consistency.STRONG);
-    FutureTask<String> read = new FutureTask<>(() -> textWithout(0));
-    var writer =
-        new ExclusiveWriter(proxy, new TimestampSource(InstantSource.fixed(NOW)), attempt -> {});
-
-    writer.run(
-        name,
-        current -> Optional.ofNullable(current.get("ETag")).map(IllegalStateException::new),
-        true,
-        claim -> {
-          read.run();
-          devices.away.clear();
-          BackendRequest put = name.request(claim.change(put(Versioning.NEVER, "conditional")));
-          return new ExclusiveWriter.Sent<>(true, proxy.exclusiveWrites().change(claim, put));
-        });
-
-    assertThat(read.get()).isEqualTo("plain");
+    assertThat(read.get()).isEqualTo(503);
     assertThat(textWithout(0)).isEqualTo("conditional");
   }
 
-  /// To `d1` and `d2`, this looks just as that fault does. So a promise alone must stop no read.
+  /// The proxy of the conditional write dies. It may have reached `d0`.
+  @Test
+  void aFencedWriteIsReadFromAllPrimariesAndCanBeReplacedByAMajority() throws Exception {
+    DeviceChange plain = put(Versioning.NEVER, "plain").at(ahead(-1));
+    store(List.of(2), plain);
+    assertThatThrownBy(
+            () ->
+                createWithout(
+                    2,
+                    Versioning.NEVER,
+                    () -> {
+                      throw new CancellationException();
+                    }))
+        .isInstanceOf(CancellationException.class);
+
+    assertThat(statusWithout(0)).isEqualTo(503);
+    assertThatThrownBy(() -> createWithout(0, Versioning.NEVER, () -> {}))
+        .as("a failed condition would tell of it, too")
+        .isInstanceOf(Refusal.class);
+    devices.away.clear();
+    assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("plain");
+
+    devices.away.add(0);
+    write(How.CLOCKS_FIRST, Versioning.NEVER, "later");
+    assertThat(textWithout(0)).isEqualTo("later");
+  }
+
+  @Test
+  void aFenceIsRefusedAfterALaterClaim() throws Exception {
+    store(ALL, CLAIM.at(ahead(2)));
+
+    assertThat(offer(0, fence(ahead(1), Timestamp.ZERO)).status()).isEqualTo(409);
+    assertThat(offer(0, fence(ahead(2), Timestamp.ZERO)).status()).isEqualTo(202);
+    assertThat(offer(0, fence(ahead(2), Timestamp.ZERO)).status()).as("sent twice").isEqualTo(202);
+  }
+
+  @Test
+  void aFenceKeepsNoVersionFromBeingChosen() throws Exception {
+    store(ALL, put(Versioning.ON, "first").at(ahead(1)), put(Versioning.ON, "second").at(ahead(2)));
+    store(ALL, new MakeCurrent(new VersionId(ahead(1))).at(ahead(3)), fence(ahead(4), ahead(1)));
+    store(ALL, new MakeCurrent(new VersionId(ahead(2))).at(ahead(5)));
+
+    assertThat(textWithout(0)).isEqualTo("second");
+  }
+
+  @Test
+  void aClaimOfAllPrimariesNeedsNoFence() throws Exception {
+    Claim claim = claim(ahead(1));
+
+    assertThat(claim.needsFence()).isNotEqualTo(claim.isOfAll());
+  }
+
+  @Test
+  void aFenceEndsWithTheVersionOfItsWrite() throws Exception {
+    store(ALL, put(Versioning.ON, "old").at(ahead(1)), fence(ahead(2), Timestamp.ZERO));
+    store(
+        ALL,
+        put(Versioning.ON, "conditional").at(ahead(2)),
+        new DeleteVersion(new VersionId(ahead(2))).at(ahead(3)));
+
+    assertThat(textWithout(0)).isEqualTo("old");
+  }
+
+  @Test
+  void aFenceIsWithdrawnIfNoDeviceTakesItsWrite() throws Exception {
+    FutureTask<?> spread =
+        new FutureTask<>(
+            () -> {
+              store(List.of(0, 1), put(Versioning.NEVER, "plain").at(ahead(-1)));
+              return null;
+            });
+
+    assertThatThrownBy(() -> createWithout(2, Versioning.NEVER, spread))
+        .isInstanceOf(IllegalStateException.class);
+    assertThat(textWithout(2)).isEqualTo("plain");
+  }
+
+  @Test
+  void importsNeitherStoreNorMeetFences() throws Exception {
+    devices.away.add(2);
+    new ExclusiveWriter(
+            devices.proxy(Consistency.STRONG),
+            new TimestampSource(InstantSource.fixed(NOW)),
+            attempt -> {})
+        .barrier(name);
+    assertThat(claim(ahead(1)).earlierFence()).isEqualTo(Fence.NONE);
+
+    Timestamp copied = ForeignClock.of(ahead(-1).ticks(), 0, 1, false);
+    store(List.of(0, 1), fence(ahead(1), Timestamp.ZERO), put(Versioning.NEVER, "copy").at(copied));
+    assertThat(textWithout(2)).isEqualTo("copy");
+  }
+
+  private static DeviceChange fence(Timestamp at, Timestamp seen) {
+    return DeviceCommand.Claim.storing(Fence.NONE.next(at, List.of(seen))).at(at);
+  }
+
+  /// Writes with `If-None-Match: *`. All devices are back when the change is sent.
+  private void createWithout(int device, Versioning versioning, Runnable beforeTheChange)
+      throws Exception {
+    devices.away.clear();
+    devices.away.add(device);
+    StorageCluster proxy = devices.proxy(Consistency.STRONG);
+    new ExclusiveWriter(proxy, new TimestampSource(InstantSource.fixed(NOW)), attempt -> {})
+        .run(
+            name,
+            current -> Optional.ofNullable(current.get("ETag")).map(IllegalStateException::new),
+            true,
+            claim -> {
+              beforeTheChange.run();
+              devices.away.clear();
+              BackendRequest put = name.request(claim.change(put(versioning, "conditional")));
+              return new ExclusiveWriter.Sent<>(true, proxy.exclusiveWrites().change(claim, put));
+            });
+  }
+
+  private int statusWithout(int device) throws Exception {
+    devices.away.clear();
+    devices.away.add(device);
+    return read().status();
+  }
+
+  /// Unlike a fence, a promise must stop no read.
   @Test
   void anAcknowledgedWriteIsReadPastThePromiseOfAPrimaryThatHasMissedIt() throws Exception {
     store(List.of(0, 2), put(Versioning.NEVER, "plain").at(ahead(1)));
@@ -545,13 +646,18 @@ class PlainWritesIT {
   }
 
   private Headers shown() throws Exception {
+    BackendAnswer answer = read();
+    assertThat(answer.status()).isIn(200, 404);
+    return answer.headers();
+  }
+
+  private BackendAnswer read() throws Exception {
     StorageCluster proxy = devices.proxy(Consistency.STRONG);
     BackendRequest request = BackendRequest.read(false, new Headers(), name.path(), 0, "tx");
     ObjectQuery query =
         new ObjectQuery(proxy.place(name.path(), 0), 0, request, new Hedging(LONG, LONG));
     BackendAnswer answer = proxy.agreedReads().read(query, false).orElseThrow();
     answer.discard();
-    assertThat(answer.status()).isIn(200, 404);
-    return answer.headers();
+    return answer;
   }
 }

@@ -44,6 +44,7 @@ public final class IndexChange {
   private final FragmentChanges fragments;
   private final TombstoneIndex.Changes tombstones;
   private final MirrorIndex.Changes mirrors;
+  private final FenceFilter.Changes fences;
 
   /// By how much the queue grows.
   private int waiting;
@@ -61,6 +62,7 @@ public final class IndexChange {
     this.fragments = new FragmentChanges(batch);
     this.tombstones = index.tombstones().new Changes(batch);
     this.mirrors = index.mirrors().new Changes(batch);
+    this.fences = index.fences().new Changes(batch);
   }
 
   /// The keys of this change.
@@ -160,6 +162,9 @@ public final class IndexChange {
     PolicyCounts count = counts.getOrDefault(key.policy(), index.counts(key.policy()));
     counts.put(key.policy(), count.plus(key, entry, sign));
     VolumeUse.of(entry, (use, bytes) -> uses.merge(use, sign * bytes, Long::sum));
+    if (entry.clocks() != null && key.isFence()) {
+      fences.account(key, sign);
+    }
     if (entry.clocks() != null && key.isFragment()) {
       fragments.account(key, entry.clocks(), sign);
     } else if (entry.clocks() != null && key.facet() == Facet.MIRROR) {
@@ -304,6 +309,7 @@ public final class IndexChange {
     index.waitsFor(waiting);
     tombstones.written();
     mirrors.written();
+    fences.written();
     leaves.forEach(index::keepLeaf);
     if (ended != null) {
       index.ended(ended);

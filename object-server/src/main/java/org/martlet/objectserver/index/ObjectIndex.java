@@ -64,6 +64,7 @@ public final class ObjectIndex implements AutoCloseable {
   private final IndexIdentity.Secret secret;
   private final ConcurrentMap<Integer, PolicyCounts> counts = new ConcurrentHashMap<>();
   private final UsedBytes uses = new UsedBytes();
+  private final FenceFilter fences = new FenceFilter();
 
   /// False if no name here has ever had a version. Reads then skip the search for versions, which
   /// would cost each of them a lookup in the database.
@@ -144,6 +145,7 @@ public final class ObjectIndex implements AutoCloseable {
   private void loadMeta(ByteBuffer key, ByteBuffer value) {
     byte prefix = key.get();
     switch (prefix) {
+      case Keys.FENCES_PREFIX -> fences.load(key, value);
       case Keys.POLICY_PREFIX ->
           counts.put(Short.toUnsignedInt(key.getShort()), PolicyCounts.read(value));
       case Keys.VOLUME_PREFIX, Keys.GONE_PREFIX ->
@@ -167,6 +169,7 @@ public final class ObjectIndex implements AutoCloseable {
     tombstones.clear();
     mirrors.clear();
     uses.clear();
+    fences.clear();
     waiting.set(0);
     changedLeaves.clear();
     roots.clear();
@@ -364,6 +367,10 @@ public final class ObjectIndex implements AutoCloseable {
   void beginVersions(KeyValueBatch batch) {
     batch.put(Keys.META, Keys.NAMES, VERSIONS);
     hasVersions = true;
+  }
+
+  public FenceFilter fences() {
+    return fences;
   }
 
   public MirrorIndex mirrors() {

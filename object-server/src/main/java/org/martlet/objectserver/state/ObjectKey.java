@@ -68,6 +68,15 @@ public record ObjectKey(int policy, ObjectHash hash, int variant, Facet facet, T
     return with(Facet.REPLACED, body.moment());
   }
 
+  /// The record of the same name's fence.
+  public ObjectKey fence() {
+    return with(Facet.CLAIM, Timestamp.ZERO.nextTick());
+  }
+
+  public boolean isFence() {
+    return facet == Facet.CLAIM && !moment.equals(Timestamp.ZERO);
+  }
+
   /// The same name's own record.
   public ObjectKey own() {
     return isOwn() ? this : whole(policy, hash);

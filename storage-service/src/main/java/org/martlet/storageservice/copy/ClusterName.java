@@ -138,8 +138,8 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
   }
 
   @Override
-  public Timestamp fence(Timestamp above) throws InterruptedException {
-    return cluster.writes().fence(caller, new Slot(path, of, above, false));
+  public Timestamp barrier(Timestamp above) throws InterruptedException {
+    return cluster.writes().barrier(caller, new Slot(path, of, above, false));
   }
 
   @Override
@@ -174,7 +174,7 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
         .run();
   }
 
-  /// Tags and metadata pass a fence, so this looks again after the last byte.
+  /// Tags and metadata pass a barrier, so this looks again after the last byte.
   private NewObject unlessTouched(NewObject object) {
     return object.withLater(
         () -> {

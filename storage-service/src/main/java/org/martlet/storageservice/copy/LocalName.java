@@ -51,8 +51,8 @@ interface LocalName {
   /// The oldest listed version, other than `null`, that is no copy.
   Optional<Timestamp> oldestOfClients() throws InterruptedException;
 
-  /// See [org.martlet.storageservice.object.ForeignWrites#fence].
-  Timestamp fence(Timestamp above) throws InterruptedException;
+  /// See [org.martlet.storageservice.object.ForeignWrites#barrier].
+  Timestamp barrier(Timestamp above) throws InterruptedException;
 
   Optional<Timestamp> pinned(String id) throws InterruptedException;
 

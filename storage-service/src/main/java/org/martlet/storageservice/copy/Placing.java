@@ -25,7 +25,7 @@ final class Placing {
   private final InstantSource time;
 
   /// Clients' writes have at least this tick, unless `ceiling` knows them.
-  private long fenced;
+  private long barrier;
 
   /// The earliest tick of a client's version or choice.
   private long ceiling = Long.MAX_VALUE;
@@ -93,7 +93,7 @@ final class Placing {
     }
     Timestamp clock = chooseForNull(found.version(), Timestamp.max(older, found.held().clock()));
     return new Placed(
-        found.version(), clock, fenced > 0 ? local.look(VersionId.NULL) : found.held());
+        found.version(), clock, barrier > 0 ? local.look(VersionId.NULL) : found.held());
   }
 
   /// A date that was moved back is pinned. Else the next attempt could move it less far, and so
@@ -139,8 +139,8 @@ final class Placing {
         wanted.toInstant().isAfter(now.plus(AHEAD))
             ? ForeignClock.movedTo(wanted, Timestamp.of(now).ticks())
             : wanted;
-    if (clock.ticks() >= fenced) {
-      fenced = local.fence(clock).ticks();
+    if (clock.ticks() >= barrier) {
+      barrier = local.barrier(clock).ticks();
       findCeiling();
     }
     return clock.ticks() < ceiling ? clock : ForeignClock.movedTo(clock, ceiling - 1);

@@ -240,8 +240,8 @@ public final class ForeignWrites {
   /// the slot's.
   ///
   /// @return the earliest clock that such a write can have
-  public Timestamp fence(Caller caller, Slot slot) throws InterruptedException {
-    return writer.fence(target(caller, slot, allowed(caller, slot)));
+  public Timestamp barrier(Caller caller, Slot slot) throws InterruptedException {
+    return writer.barrier(target(caller, slot, allowed(caller, slot)));
   }
 
   @CanIgnoreReturnValue

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
-import org.martlet.clusterclient.backend.ExclusiveWrites.Outcome;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ExclusiveWriter.Sent;
@@ -353,13 +352,9 @@ public final class ObjectWriter {
 
   /// Claims a name above the target's floor, and writes nothing. Reads now show every PUT or DELETE
   /// that can still succeed with an earlier clock than the result.
-  Timestamp fence(ObjectTarget target) throws InterruptedException {
+  Timestamp barrier(ObjectTarget target) throws InterruptedException {
     try {
-      return exclusive.run(
-          target,
-          current -> Optional.empty(),
-          true,
-          claim -> new Sent<>(claim.at(), claim.isSettled() ? Outcome.TAKEN : Outcome.REFUSED));
+      return exclusive.barrier(target);
     } catch (Refusal refusal) {
       throw Failure.of(refusal);
     }

@@ -33,7 +33,7 @@ class ImportSimTest {
   @ParameterizedTest
   @CsvSource({
     "FLOOR, loses to a copy",
-    "FENCE, loses to a copy",
+    "BARRIER, loses to a copy",
     "BELOW_OLDEST, is above",
     "PINS, twice",
     "CHANGED_VERSIONS_STAY, replaces",

@@ -39,7 +39,7 @@ final class SimulatedImport implements LocalName {
   /// What a run can do without.
   enum Rule {
     FLOOR,
-    FENCE,
+    BARRIER,
     BELOW_OLDEST,
     PINS,
     CHANGED_VERSIONS_STAY,
@@ -318,10 +318,10 @@ final class SimulatedImport implements LocalName {
   }
 
   @Override
-  public Timestamp fence(Timestamp above) {
+  public Timestamp barrier(Timestamp above) {
     step();
     Timestamp claim = Timestamp.max(stamp(), above.nextTick());
-    promised = rules.contains(Rule.FENCE) ? claim : promised;
+    promised = rules.contains(Rule.BARRIER) ? claim : promised;
     return claim;
   }
 

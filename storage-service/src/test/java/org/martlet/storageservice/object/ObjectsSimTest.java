@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -175,6 +177,45 @@ class ObjectsSimTest {
               return devices.answer(device, request, body);
             };
     assertIsFound(8, seed -> new SimulatedClients(seed, Weather.CALM, lie).mixingWrites());
+  }
+
+  @Test
+  void halfDoneWritesBehindDifferentCutsAreLinearizable() throws InterruptedException {
+    for (long seed : Seeds.from(1, 10, 200)) {
+      assertThat(behindCuts(seed, true).run().history.violations())
+          .as("-Dsim.seed=%d", seed)
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void theCheckerObjectsWithoutFences() throws InterruptedException {
+    assertIsFound(1, seed -> behindCuts(seed, false));
+  }
+
+  /// Most requests miss one primary, and the changes of half of them reach only one.
+  private static SimulatedClients behindCuts(long seed, boolean storesFences) {
+    Random random = new Random(seed);
+    Map<String, Integer> cuts = new HashMap<>();
+    Set<String> ended = new HashSet<>();
+    Function<RegisterDevices, Answers> cutOff =
+        devices ->
+            (device, request, body) -> {
+              int cut = cuts.computeIfAbsent(id(request), any -> random.nextInt(8));
+              if (device.equals("d" + cut % 4) || ended.contains(id(request))) {
+                return Response.empty(503);
+              }
+              if (cut >= 4
+                  && List.of("PUT", "DELETE").contains(request.method())
+                  && !request.rawPath().contains("/replication/")) {
+                ended.add(id(request));
+              }
+              if (!storesFences) {
+                request.headers().remove(BackendHeaders.FENCE);
+              }
+              return devices.answer(device, request, body);
+            };
+    return new SimulatedClients(seed, Weather.CALM, cutOff).mixingWrites();
   }
 
   private static void assertIsFound(

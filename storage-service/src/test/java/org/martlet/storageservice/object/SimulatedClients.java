@@ -58,9 +58,6 @@ final class SimulatedClients {
   private int requests;
   private boolean mixesWrites;
 
-  /// Conditional writes that run, or whose outcome is unknown.
-  private int undecided;
-
   /// @param answers what the devices answer, truly or not
   SimulatedClients(long seed, Weather weather, Function<RegisterDevices, Answers> answers) {
     this.random = new Random(new Random(seed).nextLong());
@@ -206,14 +203,8 @@ final class SimulatedClients {
       unavailable.add(method + " " + who);
     }
 
-    /// A storm could cut off two rivals, which may then both take effect: see ADR 12.
-    ///
     /// @param content null to delete
     private void replaceWhatWasRead(String content) throws InterruptedException {
-      if (weather == Weather.STORM && undecided > 0) {
-        return;
-      }
-      undecided++;
       String old = lastRead.get(name);
       Optional<WriteCondition> condition =
           Optional.of(old == null ? WriteCondition.ABSENT : WriteCondition.is(old));
@@ -241,7 +232,6 @@ final class SimulatedClients {
         }
         ofNote.notDone();
       }
-      undecided--;
     }
   }
 }

@@ -10,6 +10,7 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Claim;
+import org.martlet.common.protocol.Fence;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.VersionId;
@@ -45,7 +46,49 @@ final class ClaimHandler {
 
   CompletableFuture<Response> claim(ChangeCall call, Claim claim) {
     Standings.mustBePrimary(primaries, call);
-    return call.device().lane().callAsync(() -> claim(call, claim, ATTEMPTS));
+    return call.device()
+        .lane()
+        .callAsync(
+            () ->
+                claim.fence().isPresent()
+                    ? fence(call, claim, claim.fence().get())
+                    : claim(call, claim, ATTEMPTS))
+        .thenCompose(answer -> withFence(call, answer));
+  }
+
+  /// Looks after the fence is stored, so that the proxy learns of all that was shown before it.
+  private CompletableFuture<Response> fence(ChangeCall call, Claim look, Fence fence) {
+    return call.device()
+        .store()
+        .submit(Fences.storing(call, fence), SpaceUse.METADATA)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case MutationOutcome.Refusal refusal -> throw Answers.of(refusal);
+                  case MutationOutcome.PreconditionFailed outbid ->
+                      call.device()
+                          .lane()
+                          .resume(
+                              () -> {
+                                throw Answers.conflict(TentativeChanges.promise(call.object()));
+                              });
+                  default -> call.device().lane().resumeAsync(() -> claim(call, look, ATTEMPTS));
+                });
+  }
+
+  /// Reads the fence after the promise, which keeps all older ones out.
+  private static CompletableFuture<Response> withFence(ChangeCall call, Response answer) {
+    if (!call.device().store().mayHaveFence(call.key())) {
+      return CompletableFuture.completedFuture(answer);
+    }
+    return call.device()
+        .lane()
+        .resume(
+            () -> {
+              Fences.of(call.object())
+                  .ifPresent(fence -> answer.headers().set(BackendHeaders.FENCE, fence.text()));
+              return answer;
+            });
   }
 
   private CompletableFuture<Response> claim(ChangeCall call, Claim claim, int attempts)

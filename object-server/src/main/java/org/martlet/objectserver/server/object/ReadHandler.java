@@ -76,6 +76,7 @@ public final class ReadHandler {
     Optional<ObjectClocks> known =
         call.headers().contains(BackendHeaders.VERSIONED)
                 || call.headers().contains(BackendHeaders.OBJECT_VERSION)
+                || call.device().store().mayHaveFence(own)
             ? Optional.empty()
             : call.device().store().peek(own);
     if (known.isEmpty()) {
@@ -90,7 +91,9 @@ public final class ReadHandler {
     call.device().checkAnswers();
     ObjectKey shown = call.shown();
     ObjectClocks clocks = found(call, shown, call.device().store().lookup(shown)).clocks();
-    return state(shown, clocks, StateDigests.of(call, shown, Optional.of(clocks)));
+    Response response = state(shown, clocks, StateDigests.of(call, shown, Optional.of(clocks)));
+    Fences.mark(call, clocks.data(), response.headers());
+    return response;
   }
 
   private static Response state(ObjectKey shown, ObjectClocks clocks, String digest) {
@@ -185,6 +188,7 @@ public final class ReadHandler {
       if (state.data().isMarker()) {
         madeCurrent(call).ifPresent(at -> told.set(BackendHeaders.MADE_CURRENT, at.internal()));
       }
+      Fences.mark(call, clocks.data(), told);
       throw Answers.notFound(told);
     }
     if (!call.headers().contains(BackendHeaders.KNOWS_ENCRYPTION)
@@ -192,7 +196,9 @@ public final class ReadHandler {
       // Earlier releases take a 4xx for "no such manifest", and other 5xx for a faulty device.
       throw new Refused(501, "The object is encrypted. Upgrade the server that reads it.");
     }
-    return headers(record).add(BackendHeaders.STATE, digest);
+    Headers headers = headers(record).add(BackendHeaders.STATE, digest);
+    Fences.mark(call, clocks.data(), headers);
+    return headers;
   }
 
   private static RangeSelection selection(ObjectCall call, ObjectState state) {

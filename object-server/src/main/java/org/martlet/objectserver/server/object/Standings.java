@@ -109,6 +109,7 @@ public final class Standings {
     DeviceStore store = call.device().store();
     noteIfLost(call.device(), store.current(call.key().own()));
     noteIfLost(call.device(), call.key().with(Facet.CLAIM, Timestamp.ZERO));
+    noteIfLost(call.device(), call.key().fence());
     if (mayLack(call.object())) {
       throw new Refused(503, "The drive may still lack data that others have");
     }

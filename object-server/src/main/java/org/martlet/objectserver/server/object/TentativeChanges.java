@@ -72,7 +72,7 @@ final class TentativeChanges {
     return store.lookup(key).map(IndexedObject::clocks);
   }
 
-  private static Timestamp promise(ObjectCall call) throws StoreFault {
+  static Timestamp promise(ObjectCall call) throws StoreFault {
     return newest(call.device().store(), call.key().own().with(Facet.CLAIM, Timestamp.ZERO));
   }
 

@@ -334,6 +334,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public boolean mayHaveFence(ObjectKey name) {
+    return parts.index().fences().mayContain(name);
+  }
+
+  @Override
   public boolean isQuarantined(ObjectKey key) throws StoreFault {
     return reads.isQuarantined(key);
   }

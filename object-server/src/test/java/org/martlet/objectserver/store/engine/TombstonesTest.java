@@ -26,8 +26,10 @@ import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
+import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.Tombstones;
 
@@ -77,6 +79,31 @@ class TombstonesTest {
 
   private static List<ObjectKey> keys(int from, int to) {
     return IntStream.range(from, to).mapToObj(n -> Samples.key(2 * n)).toList();
+  }
+
+  @Test
+  void aFenceIsKnownThroughRestartsUntilItIsPurged() throws IOException {
+    ObjectKey fence = Samples.key(0).fence();
+    try (LogDeviceStore store = open()) {
+      assertThat(store.mayHaveFence(fence)).isFalse();
+      submit(
+          store,
+          1,
+          3,
+          n ->
+              Mutation.Delete.of(
+                  fence, Samples.path(0), Samples.at(n), Precondition.NONE, DueTargets.NONE));
+    }
+    try (LogDeviceStore store = open()) {
+      assertThat(store.mayHaveFence(fence)).isTrue();
+      assertThat(lapsed(store, HOUR)).containsExactly(fence);
+      long sequence = store.lookup(fence).orElseThrow().sequence();
+      store.submit(new Mutation.Forget(fence, Mutation.Forget.Reason.PURGED, sequence)).join();
+      assertThat(store.mayHaveFence(fence)).isFalse();
+    }
+    try (LogDeviceStore store = open()) {
+      assertThat(store.mayHaveFence(fence)).isFalse();
+    }
   }
 
   @ParameterizedTest
