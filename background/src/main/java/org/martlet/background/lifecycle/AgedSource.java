@@ -26,6 +26,7 @@ public interface AgedSource {
   /// @param least bytes
   /// @param most bytes
   /// @param isKnown whether all days were searched before: old ones are then searched only rarely
+  /// @param missed the days without a search since then
   /// @param warmerThan only bodies in a storage class from which a transition leads to this one
   record Wanted(
       Part part,
@@ -35,6 +36,7 @@ public interface AgedSource {
       long least,
       long most,
       boolean isKnown,
+      long missed,
       Optional<String> warmerThan) {}
 
   /// The containers with rules, and their digests.

@@ -53,6 +53,7 @@ public final class HttpAgedSource implements AgedSource {
         query(container, wanted)
             .add("prefix", wanted.prefix())
             .add("known", Boolean.toString(wanted.isKnown()))
+            .add("missed", Long.toString(wanted.missed()))
             .add("limit", Integer.toString(limit));
     wanted.warmerThan().ifPresent(name -> query.add("warmer_than", name));
     Page<Aged> page = Page.get(calls, AGED + query, "after", from, MAX_ANSWER, AgedObjects.class);

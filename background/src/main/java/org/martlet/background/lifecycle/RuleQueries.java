@@ -16,7 +16,8 @@ import org.martlet.common.lifecycle.Transition;
 /// What devices are asked for, so that all is found that a rule may remove or move on a day.
 ///
 /// @param isKnown whether all older days were looked at before
-record RuleQueries(Rule rule, long today, boolean isKnown) {
+/// @param missed the days without a complete pass since then
+record RuleQueries(Rule rule, long today, boolean isKnown, long missed) {
   /// Devices always list the objects of this many days.
   static final int RECENT_DAYS = 7;
 
@@ -89,6 +90,7 @@ record RuleQueries(Rule rule, long today, boolean isKnown) {
     long most = rule.filter().lessThan().orElse(ANY_SIZE) - 1;
     return last < 0
         ? Optional.empty()
-        : Optional.of(new Wanted(part, newer, last, prefix, least, most, isSeldom, warmerThan));
+        : Optional.of(
+            new Wanted(part, newer, last, prefix, least, most, isSeldom, missed, warmerThan));
   }
 }

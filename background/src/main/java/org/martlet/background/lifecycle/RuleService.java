@@ -170,8 +170,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
       while (!device.source().index(task.container)) {
         // The next pass continues where this one stopped.
       }
-      boolean isKnown = before != null && round.goesOn(before.round);
-      Share mine = new Share(device.source(), container, round, isKnown);
+      Optional<Round> known = Optional.ofNullable(before).map(Done::round).filter(round::goesOn);
+      Share mine = new Share(device.source(), container, round, known);
       work(mine);
       if (mine.isDone && (before != null || completed.size() < MAX_CONTAINERS)) {
         completed.put(task, new Done(round, digest, container.answering(), mine.leftToOthers));
@@ -198,23 +198,25 @@ abstract class RuleService extends DeviceService<AgedSource> {
     final Rules rules;
     private final AgedSource source;
     private final Round round;
-    private final boolean isKnown;
+    private final Optional<Round> known;
     private final int concurrency;
     private volatile boolean isDone = true;
     private boolean leftToOthers;
 
-    private Share(AgedSource source, RuledContainer container, Round round, boolean isKnown)
+    /// @param known the last complete round, if this one goes on from it
+    private Share(AgedSource source, RuledContainer container, Round round, Optional<Round> known)
         throws ReplicaFault {
       this.source = source;
       this.container = container;
       this.rules = container.parsedRules();
       this.round = round;
-      this.isKnown = isKnown;
+      this.known = known;
       this.concurrency = config.atOnce(backends.cluster().servers(container.policy()));
     }
 
     RuleQueries queries(Rule rule) {
-      return new RuleQueries(rule, container.today(), isKnown);
+      long missed = Math.max(0, round.today - known.orElse(round).today - 1);
+      return new RuleQueries(rule, container.today(), known.isPresent(), missed);
     }
 
     /// Handles what the device lists.

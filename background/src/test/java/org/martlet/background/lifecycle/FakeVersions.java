@@ -170,6 +170,7 @@ final class FakeVersions {
               0,
               100,
               false,
+              0,
               Optional.empty());
       boolean isDue =
           aged(machine, wanted).stream()

@@ -148,6 +148,9 @@ class LifecycleExpirerTest {
     world.now = world.now.plus(Duration.ofDays(1));
     world.pass(0);
     assertThat(world.asked.stream().map(AgedSource.Wanted::isKnown)).containsExactly(false, true);
+    world.now = world.now.plus(Duration.ofDays(3));
+    world.pass(0);
+    assertThat(world.asked.stream().map(AgedSource.Wanted::missed)).containsExactly(0L, 0L, 2L);
     assertThat(deletions()).isZero();
   }
 

@@ -72,12 +72,21 @@ public final class AgedRows {
   /// @param most bytes
   /// @param isKnown whether all days were searched before: then only the last days are searched
   ///     again, and one in [#AGAIN] of the others
+  /// @param missed the days without a search since the last one, whose turns are made up for
   public record Wanted(
-      Part part, long from, long to, String prefix, long least, long most, boolean isKnown) {
+      Part part,
+      long from,
+      long to,
+      String prefix,
+      long least,
+      long most,
+      boolean isKnown,
+      long missed) {
     /// The first day to search, beginning with this one.
     private long next(long day) {
       long old = to - RECENT - day;
-      return isKnown && old > 0 ? Math.min(day + old, day + Math.floorMod(to - day, AGAIN)) : day;
+      long untilTurn = Math.floorMod(to - day, AGAIN) - missed;
+      return isKnown ? day + Math.max(0, Math.min(old, untilTurn)) : day;
     }
 
     private boolean isOfSize(AgeEntry entry) {

@@ -43,7 +43,8 @@ final class AgedAnswers {
             query.rowName("prefix"),
             query.number("least", 0, MAX_SIZE),
             query.number("most", MAX_SIZE, MAX_SIZE),
-            query.isTrue("known"));
+            query.isTrue("known"),
+            query.number("missed", 0, MAX_DAY));
     if (query.has("version")) {
       return one(work, query, wanted);
     }

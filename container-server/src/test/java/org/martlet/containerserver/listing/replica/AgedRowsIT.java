@@ -83,7 +83,7 @@ class AgedRowsIT {
       }
       took("the index by age");
       AgedRows.Wanted due =
-          new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, 20_000, "", 0, Long.MAX_VALUE, false);
+          new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, 20_000, "", 0, Long.MAX_VALUE, false, 0);
       long found = 0;
       Optional<AgedRows.Position> next = Optional.of(new AgedRows.Position(0, ""));
       while (next.isPresent()) {

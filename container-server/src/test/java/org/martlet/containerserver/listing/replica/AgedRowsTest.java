@@ -126,7 +126,8 @@ class AgedRowsTest {
   }
 
   private static AgedRows.Wanted all() {
-    return new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 100, "", 0, Long.MAX_VALUE, false);
+    return new AgedRows.Wanted(
+        AgedRows.Part.CURRENT, 0, TODAY + 100, "", 0, Long.MAX_VALUE, false, 0);
   }
 
   @ParameterizedTest
@@ -156,11 +157,12 @@ class AgedRowsTest {
               prefix,
               random.nextInt(3),
               2,
-              false);
+              false,
+              0);
       for (AgedRows.Wanted each :
           List.of(
               wanted,
-              new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 20, prefix, 0, 9, false))) {
+              new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 20, prefix, 0, 9, false, 0))) {
         assertThat(aged(each, 1 + random.nextInt(3)))
             .as("%s", each)
             .containsExactlyInAnyOrderElementsOf(listed(each));
@@ -184,13 +186,14 @@ class AgedRowsTest {
     await(work.indexAges(ID.path(), TIME));
     for (AgeKind kind : List.of(AgeKind.CURRENT, AgeKind.OLDER)) {
       AgedRows.Part part = new AgedRows.Part(kind, 0);
-      AgedRows.Wanted small = new AgedRows.Wanted(part, 0, TODAY + 9, "", 0, 4999, false);
-      AgedRows.Wanted large = new AgedRows.Wanted(part, 0, TODAY + 9, "", 5000, 5000, false);
+      AgedRows.Wanted small = new AgedRows.Wanted(part, 0, TODAY + 9, "", 0, 4999, false, 0);
+      AgedRows.Wanted large = new AgedRows.Wanted(part, 0, TODAY + 9, "", 5000, 5000, false, 0);
       assertThat(aged(small, 10)).as("%s", kind).isEmpty();
       assertThat(aged(large, 10)).as("%s", kind).containsExactly(TODAY + 1 + " large");
     }
     AgedRows.Wanted small =
-        new AgedRows.Wanted(new AgedRows.Part(AgeKind.OLDER, 0), 0, TODAY + 9, "", 0, 4999, false);
+        new AgedRows.Wanted(
+            new AgedRows.Part(AgeKind.OLDER, 0), 0, TODAY + 9, "", 0, 4999, false, 0);
     assertThat(work.isAged(ID.path(), small, VersionKey.of("large", at(1)))).contains(false);
   }
 
@@ -216,10 +219,15 @@ class AgedRowsTest {
     }
     await(work.indexAges(ID.path(), TIME));
     AgedRows.Wanted known =
-        new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 99, "o", 0, 9, true);
+        new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 99, "o", 0, 9, true, 0);
     assertThat(aged(known, 3).stream().map(found -> found.split(" ")[1]))
         .containsExactly(
             "o3", "o35", "o67", "o92", "o93", "o94", "o95", "o96", "o97", "o98", "o99");
+    AgedRows.Wanted late =
+        new AgedRows.Wanted(AgedRows.Part.CURRENT, 0, TODAY + 99, "o", 0, 9, true, 2);
+    assertThat(aged(late, 3).stream().map(found -> found.split(" ")[1]))
+        .as("after two days without a search")
+        .startsWith("o1", "o2", "o3", "o33", "o34", "o35", "o65", "o66", "o67", "o92");
   }
 
   @Test
@@ -250,7 +258,7 @@ class AgedRowsTest {
 
     for (AgeKind kind : List.of(AgeKind.CURRENT, AgeKind.OLDER)) {
       AgedRows.Part part = new AgedRows.Part(kind, 0, Optional.of("GLACIER"));
-      assertThat(aged(new AgedRows.Wanted(part, 0, TODAY + 9, "", 0, 9, false), 10))
+      assertThat(aged(new AgedRows.Wanted(part, 0, TODAY + 9, "", 0, 9, false, 0), 10))
           .containsExactly(TODAY + " in", TODAY + " inSTANDARD_IA");
     }
   }

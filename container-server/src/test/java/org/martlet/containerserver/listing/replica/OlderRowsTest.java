@@ -129,7 +129,7 @@ class OlderRowsTest {
   }
 
   private static AgedRows.Wanted wanted(AgeKind kind, int newer, long last) {
-    return new AgedRows.Wanted(new AgedRows.Part(kind, newer), 0, last, "a", 0, 9, false);
+    return new AgedRows.Wanted(new AgedRows.Part(kind, newer), 0, last, "a", 0, 9, false, 0);
   }
 
   private List<String> found(AgedRows.Wanted wanted) throws Exception {
