@@ -102,10 +102,17 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
         known.mayBeThere().stream()
             .filter(other -> other != version && !known.isAbove(version, other))
             .toList();
+    // "A restored object has its old date", and the newest versions are those with the last dates.
+    List<Version> younger =
+        known.mayBeThere().stream()
+            .filter(other -> other != version && other.hasBody())
+            .filter(other -> !other.write.precedes(version.write))
+            .toList();
     boolean isSurplus =
         !version.hasBody()
-            || (newer.size() > rule.newer()
-                && newer.stream().filter(Version::hasBody).count() >= rule.newer());
+            || (younger.size() >= rule.newer()
+                && Stream.concat(younger.stream(), newer.stream()).distinct().count()
+                    > rule.newer());
     // What has taken its place may have been overwritten since, or removed by the rule.
     Stream<Version> successors =
         name.versions.stream()
