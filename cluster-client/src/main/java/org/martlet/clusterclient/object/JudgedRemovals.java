@@ -3,11 +3,13 @@ package org.martlet.clusterclient.object;
 import com.google.common.base.Joiner;
 import com.google.common.base.Ticker;
 import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Striped;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.martlet.clusterclient.backend.BackendAnswer;
@@ -46,6 +48,10 @@ public final class JudgedRemovals {
   private final ServerClocks clocks;
   private final Pause pause;
   private final DeadlineWindow window = new DeadlineWindow();
+
+  /// Versions share the promise of their name. Removals that outbid each other would leave
+  /// decisions on single devices, which take effect whatever the rules say later.
+  private final Striped<Lock> turns = Striped.lazyWeakLock(1 << 16);
 
   /// What came of a removal.
   public enum Result {
@@ -110,6 +116,8 @@ public final class JudgedRemovals {
       throws InterruptedException {
     TimestampSource late = new TimestampSource(InstantSource.fixed(change.at().toInstant()));
     ObjectLockProtocol protocol = new ObjectLockProtocol(cluster, late, pause, ATTEMPTS);
+    Lock turn = turns.get(target.path());
+    turn.lockInterruptibly();
     try {
       protocol.remove(target, command, change.event(), courier);
       return Result.REMOVED;
@@ -120,6 +128,8 @@ public final class JudgedRemovals {
         case RIVAL -> Result.CHANGED;
         case UNAVAILABLE, FULL, OLD_FORMAT, OLD_SERVERS -> Result.POSTPONED;
       };
+    } finally {
+      turn.unlock();
     }
   }
 

@@ -3,16 +3,20 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Ticker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
@@ -36,6 +40,7 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.UnwantedBody;
 import org.martlet.clusterclient.backend.UploadFanout;
 import org.martlet.clusterclient.object.ExclusiveWriter;
+import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.clusterclient.object.PlainWriter;
 import org.martlet.clusterclient.object.PlainWriter.Write;
 import org.martlet.clusterclient.object.Refusal;
@@ -59,6 +64,7 @@ import org.martlet.common.protocol.DeviceCommand.Put;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.Fence;
 import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
@@ -391,6 +397,25 @@ class PlainWritesIT {
     Timestamp copied = ForeignClock.of(ahead(-1).ticks(), 0, 1, false);
     store(List.of(0, 1), fence(ahead(1), Timestamp.ZERO), put(Versioning.NEVER, "copy").at(copied));
     assertThat(textWithout(2)).isEqualTo("copy");
+  }
+
+  /// Versions share the promise of their name.
+  @Test
+  void aServiceDoesNotOutbidItselfOverTheVersionsOfOneName() throws Exception {
+    StorageCluster proxy = devices.proxy(Consistency.STRONG);
+    var removals = new JudgedRemovals(proxy, proxy, Ticker.systemTicker(), attempt -> {});
+    List<Callable<JudgedRemovals.Result>> all = new ArrayList<>();
+    for (int i = 1; i <= 32; i++) {
+      Timestamp at = new Timestamp(ahead(-i).ticks(), LockableVersion.offset(i, true));
+      store(ALL, put(Versioning.ON, "old").at(at));
+      DeleteVersion command = new DeleteVersion(new VersionId(at));
+      all.add(() -> removals.removeLockable(name, command, command.at(ahead(0))));
+    }
+
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(threads.invokeAll(all).stream().map(Future::resultNow))
+          .containsOnly(JudgedRemovals.Result.REMOVED);
+    }
   }
 
   private static DeviceChange fence(Timestamp at, Timestamp seen) {
