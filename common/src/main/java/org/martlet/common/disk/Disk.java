@@ -70,4 +70,9 @@ public interface Disk {
   ///
   /// @return empty if somebody else holds it
   Optional<DiskLock> tryLock(Path file) throws DiskFault, NoSuchFileException;
+
+  /// Locks an existing file against [#tryLock]. On a real disk, that needs no right to write.
+  default Optional<DiskLock> tryLockForReading(Path file) throws DiskFault, NoSuchFileException {
+    return tryLock(file);
+  }
 }

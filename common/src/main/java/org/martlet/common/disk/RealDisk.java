@@ -182,9 +182,19 @@ public final class RealDisk implements Disk {
 
   @Override
   public Optional<DiskLock> tryLock(Path file) throws DiskFault, NoSuchFileException {
+    return lockUnlessHeld(file, false);
+  }
+
+  @Override
+  public Optional<DiskLock> tryLockForReading(Path file) throws DiskFault, NoSuchFileException {
+    return lockUnlessHeld(file, true);
+  }
+
+  private Optional<DiskLock> lockUnlessHeld(Path file, boolean shared)
+      throws DiskFault, NoSuchFileException {
     locking.lock();
     try {
-      return isHeldHere(file) ? Optional.empty() : lock(file);
+      return isHeldHere(file) ? Optional.empty() : lock(file, shared);
     } catch (NoSuchFileException e) {
       throw e;
     } catch (IOException e) {
@@ -210,12 +220,14 @@ public final class RealDisk implements Disk {
     return key == null ? file.toRealPath() : key;
   }
 
-  private Optional<DiskLock> lock(Path file) throws IOException {
+  private Optional<DiskLock> lock(Path file, boolean shared) throws IOException {
     FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+        shared
+            ? FileChannel.open(file, StandardOpenOption.READ)
+            : FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
     boolean taken = false;
     try {
-      taken = tryLock(channel) != null;
+      taken = tryLock(channel, shared) != null;
       if (!taken) {
         return Optional.empty();
       }
@@ -229,9 +241,10 @@ public final class RealDisk implements Disk {
     }
   }
 
-  private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+  private static @Nullable FileLock tryLock(FileChannel channel, boolean shared)
+      throws IOException {
     try {
-      return channel.tryLock();
+      return channel.tryLock(0, Long.MAX_VALUE, shared);
     } catch (OverlappingFileLockException e) {
       return null; // held by this process: the same answer as for any other holder
     }

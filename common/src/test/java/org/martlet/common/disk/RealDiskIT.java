@@ -101,4 +101,15 @@ class RealDiskIT extends DiskContract {
     }
     assertThat(path).hasBinaryContent(new byte[] {1, 2, 3});
   }
+
+  /// Not even root can open the file of a running program for writing.
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aReaderLocksAFileThatCannotBeWritten() throws Exception {
+    Path file = Path.of("/proc/self/exe");
+
+    try (DiskLock lock = disk.tryLockForReading(file).orElseThrow()) {
+      assertThat(disk.tryLock(file)).isEmpty();
+    }
+  }
 }

@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.LastPass;
@@ -24,6 +25,14 @@ public final class ClosedDevice {
         .disk()
         .tryLock(file)
         .orElseThrow(() -> new DeviceLocked(config.root(), file));
+  }
+
+  /// Keeps servers from a device, and writes nothing.
+  ///
+  /// @return empty if a server has it open
+  public static Optional<DiskLock> lockForReading(Disk disk, Path root) throws IOException {
+    Path file = root.resolve(LOCK);
+    return disk.exists(file) ? disk.tryLockForReading(file) : Optional.of(() -> {});
   }
 
   /// Rebuilds the index of a device from its volumes; the old index goes to quarantine.

@@ -96,9 +96,7 @@ public final class OfflineDevice implements AutoCloseable {
       IndexOpener indexes)
       throws IOException {
     DeviceIdentity identity = DeviceIdentity.read(disk, config.root(), clusterId);
-    Path file = config.root().resolve(ClosedDevice.LOCK);
-    // If root made the file, the server's user could not lock it.
-    Optional<DiskLock> lock = disk.exists(file) ? disk.tryLock(file) : Optional.of(() -> {});
+    Optional<DiskLock> lock = ClosedDevice.lockForReading(disk, config.root());
     if (lock.isEmpty()) {
       return Optional.empty();
     }
