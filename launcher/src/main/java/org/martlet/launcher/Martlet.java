@@ -23,6 +23,7 @@ import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.restore.RestoreBucketCommand;
 import org.martlet.cli.ring.RingCommand;
 import org.martlet.cli.ring.SecretCommand;
+import org.martlet.cli.salvage.SalvageCommand;
 import org.martlet.cli.segments.SegmentsCommand;
 import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.FinalizeCommand;
@@ -40,6 +41,7 @@ import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
 import org.martlet.cli.where.WhereCommand;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
@@ -183,6 +185,7 @@ public final class Martlet implements Runnable {
             new ReplicationCommand(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
+            new SalvageCommand(new RealDisk()),
             new FinalizeCommand(),
             new SecretCommand(),
             new EncryptionCommand(),

@@ -107,7 +107,8 @@ public record DeviceIdentity(
     return identity;
   }
 
-  private static DeviceIdentity read(Disk disk, Path root) throws IOException {
+  /// The same for any cluster and format.
+  public static DeviceIdentity read(Disk disk, Path root) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
     try (DiskFile file = disk.openForRead(root.resolve(FILE))) {
       file.read(bytes, 0);

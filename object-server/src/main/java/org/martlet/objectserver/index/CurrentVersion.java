@@ -1,6 +1,7 @@
 package org.martlet.objectserver.index;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.Facet;
@@ -19,7 +20,7 @@ import org.martlet.objectserver.state.ObjectKey;
 ///
 /// @param newest the moment of the newest version that is a body or a delete marker
 /// @param chosen whether there is a choice
-record CurrentVersion(Timestamp newest, boolean chosen) {
+public record CurrentVersion(Timestamp newest, boolean chosen) {
   private static final byte VERSION = 1;
   private static final int ALWAYS = 1;
   private static final int CHOSEN = 2;
@@ -52,12 +53,24 @@ record CurrentVersion(Timestamp newest, boolean chosen) {
   }
 
   /// Whether an entry can be the current version: a body that is not removed, or a delete marker.
-  static boolean isCandidate(@Nullable IndexEntry entry) {
+  public static boolean isCandidate(@Nullable IndexEntry entry) {
     if (entry == null) {
       return false;
     }
     ObjectClocks clocks = entry.clocks();
     return clocks != null && (clocks.isLive() ? !entry.isRemoved() : clocks.isMarker());
+  }
+
+  /// The record of the current version, for a reader that has all entries of a name and no index.
+  public static ObjectKey among(ObjectKey own, Map<ObjectKey, IndexEntry> entries)
+      throws KeyValueFault {
+    Timestamp newest =
+        entries.keySet().stream()
+            .filter(key -> key.facet() == Facet.VERSION && isCandidate(entries.get(key)))
+            .map(ObjectKey::moment)
+            .reduce(Timestamp.ZERO, Timestamp::max);
+    ObjectKey current = new CurrentVersion(newest, true).of(own, entries::get);
+    return current == null ? own : current;
   }
 
   /// The record of the current version.

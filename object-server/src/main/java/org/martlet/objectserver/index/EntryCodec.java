@@ -16,7 +16,7 @@ import org.martlet.objectserver.volume.RecordLocation;
 ///
 /// Numbers are base-128 varints; the content-type and metadata clocks are written as differences
 /// to the data clock, since a PUT makes all three equal.
-final class EntryCodec {
+public final class EntryCodec {
   private static final byte VERSION = 1;
   private static final int PRESENT = 1;
   private static final int DELETED = 2;
@@ -38,7 +38,7 @@ final class EntryCodec {
 
   private EntryCodec() {}
 
-  static byte[] encode(IndexEntry entry) {
+  public static byte[] encode(IndexEntry entry) {
     ByteBuffer to = ByteBuffer.allocate(MAX_BYTES);
     ObjectClocks clocks = entry.clocks();
     int flags =
@@ -118,7 +118,7 @@ final class EntryCodec {
   }
 
   /// @throws KeyValueFault (corrupt) if the bytes are not a valid entry
-  static IndexEntry decode(byte[] bytes) throws KeyValueFault {
+  public static IndexEntry decode(byte[] bytes) throws KeyValueFault {
     ByteBuffer from = ByteBuffer.wrap(bytes);
     try {
       return read(from);

@@ -7,6 +7,7 @@ import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
+import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordLocation;
 
 /// The index's entry for one key.
@@ -68,6 +69,13 @@ public record IndexEntry(
         oldestVolume,
         0,
         envelope.record().key().facet().isQueued() ? 0 : traits);
+  }
+
+  /// The entry for what a scan of the log has found.
+  public static IndexEntry of(RecordHeader header, @Nullable Envelope envelope, RecordLocation at) {
+    return envelope == null
+        ? gone(header.sequence(), at, header.oldestVolume(), header.clearVolumes())
+        : of(envelope, header.sequence(), at, envelope.due(), header.oldestVolume());
   }
 
   /// The entry for a key that is gone.

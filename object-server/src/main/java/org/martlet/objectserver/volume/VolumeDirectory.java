@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +111,44 @@ public final class VolumeDirectory {
     }
     volumes.sort((a, b) -> Integer.compare(a.number(), b.number()));
     return new Survey(volumes, unreadable, skipped);
+  }
+
+  /// The device that has written the first readable volume of a directory.
+  public static Optional<UUID> writerOf(Disk disk, Path directory) throws IOException {
+    for (String name : disk.list(directory)) {
+      if (name.endsWith(SUFFIX)) {
+        try (DiskFile file = disk.openForRead(directory.resolve(name))) {
+          VolumeHeader header = readHeader(file);
+          if (header != null) {
+            return Optional.of(header.device());
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// The volumes that have held records, by their files and their summaries.
+  public SortedSet<Integer> numbers() throws IOException {
+    SortedSet<Integer> numbers = new TreeSet<>();
+    for (Path place : List.of(directory, directory.resolveSibling("summaries"))) {
+      for (String name : disk.exists(place) ? disk.list(place) : List.<String>of()) {
+        if (name.length() == NAME_DIGITS + SUFFIX.length()
+            && numberOf(name) > 0
+            && !isUnused(place.resolve(name))) {
+          numbers.add(numberOf(name));
+        }
+      }
+    }
+    return numbers;
+  }
+
+  private boolean isUnused(Path file) {
+    try {
+      return file.startsWith(directory) && disk.entry(file).bytes() <= VolumeHeader.BYTES;
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   /// 0 if the name has none.

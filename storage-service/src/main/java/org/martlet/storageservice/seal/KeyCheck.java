@@ -33,10 +33,13 @@ public record KeyCheck(String text) {
 
   /// @throws CustomerKeyFailure if the key is missing, or is another one
   public void mustFit(Optional<CustomerKey> given) {
-    CustomerKey key = given.orElseThrow(CustomerKeyFailure::missing);
-    byte[] stored = Base64.getDecoder().decode(text);
-    if (!MessageDigest.isEqual(stored, value(key, Arrays.copyOf(stored, HALF)))) {
+    if (!fits(given.orElseThrow(CustomerKeyFailure::missing))) {
       throw CustomerKeyFailure.wrong();
     }
+  }
+
+  public boolean fits(CustomerKey key) {
+    byte[] stored = Base64.getDecoder().decode(text);
+    return MessageDigest.isEqual(stored, value(key, Arrays.copyOf(stored, HALF)));
   }
 }

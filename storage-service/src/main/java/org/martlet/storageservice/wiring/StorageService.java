@@ -76,6 +76,7 @@ import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.scope.FinalizedKeys;
+import org.martlet.storageservice.scope.ScopeKeyId;
 import org.martlet.storageservice.scope.ScopeKeys;
 import org.martlet.storageservice.sync.Realms;
 import org.martlet.storageservice.sync.SyncDestination;
@@ -115,6 +116,11 @@ public record StorageService(
     implements AutoCloseable {
   /// Holds the scope keys, and the job that encrypts stored objects.
   public static final String ENCRYPTION_ACCOUNT = ".encryption";
+
+  /// The object in which a scope key is stored.
+  public static ObjectPath pathOf(ScopeKeyId id) {
+    return ObjectPath.object(ENCRYPTION_ACCOUNT, KeyWiring.KEYS, id.text());
+  }
 
   /// Sends no request yet.
   ///

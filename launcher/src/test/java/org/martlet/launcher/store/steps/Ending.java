@@ -31,6 +31,7 @@ record Ending(Stage stage) {
     stage.mirror.finish();
     stage.comparison.all(Comparison.Rigour.SETTLED);
     stage.uploads.checkNoSpareParts(leftovers());
+    new Salvaging(stage).compare();
   }
 
   private void settle(Step step) throws IOException {

@@ -47,6 +47,10 @@ public final class World implements AutoCloseable {
             : Files.createTempDirectory("martlet-store");
   }
 
+  public Path newDirectory() throws IOException {
+    return Files.createTempDirectory(root, "files");
+  }
+
   /// For a command that an operator runs.
   public Platform ofOperator() {
     return new Platform(

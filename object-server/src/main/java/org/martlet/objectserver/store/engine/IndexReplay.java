@@ -96,7 +96,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   @Override
   public void record(RecordHeader header, @Nullable Envelope envelope, RecordLocation at)
       throws IOException {
-    apply(header.key(), entry(header, envelope, at));
+    apply(header.key(), IndexEntry.of(header, envelope, at));
   }
 
   private void apply(ObjectKey key, IndexEntry entry) throws IOException {
@@ -109,13 +109,6 @@ final class IndexReplay implements VolumeScanner.Visitor {
     if (change.size() >= BATCH) {
       commit();
     }
-  }
-
-  /// The index entry for a record.
-  static IndexEntry entry(RecordHeader header, @Nullable Envelope envelope, RecordLocation at) {
-    return envelope == null
-        ? IndexEntry.gone(header.sequence(), at, header.oldestVolume(), header.clearVolumes())
-        : IndexEntry.of(envelope, header.sequence(), at, envelope.due(), header.oldestVolume());
   }
 
   @Override

@@ -40,7 +40,7 @@ final class LogTail implements VolumeScanner.Visitor {
     if (before == null && entries.size() >= limit) {
       whole = false;
     } else if (before == null || before.sequence() < header.sequence()) {
-      entries.put(header.key(), IndexReplay.entry(header, envelope, at));
+      entries.put(header.key(), IndexEntry.of(header, envelope, at));
     }
   }
 

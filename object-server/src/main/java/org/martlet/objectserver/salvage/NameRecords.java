@@ -1,0 +1,89 @@
+package org.martlet.objectserver.salvage;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.martlet.common.model.Facet;
+import org.martlet.common.model.Timestamp;
+import org.martlet.objectserver.index.CurrentVersion;
+import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.ObjectKey;
+
+/// Merges what several devices have of one name.
+final class NameRecords {
+  private final ListMultimap<ObjectKey, Replica> records =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+  private final ListMultimap<Timestamp, Replica> fragments = ArrayListMultimap.create();
+
+  /// The records that are in quarantine wherever they were.
+  private final Set<ObjectKey> lost = new TreeSet<>();
+
+  NameRecords(List<Replica> replicas) throws IOException {
+    for (Replica one : replicas) {
+      if (one.entry().isPresent() && one.key().isFragment()) {
+        fragments.put(one.key().moment(), one);
+      } else if (one.entry().isPresent()) {
+        records.put(one.key(), one);
+      } else if (!one.key().isFragment() && one.device().isQuarantined(one.key(), one.entry())) {
+        lost.add(one.key());
+      }
+    }
+    lost.removeAll(records.keySet());
+  }
+
+  List<SalvagedVersion> versions() throws IOException {
+    Optional<ObjectKey> current = current().map(Replica::key);
+    List<SalvagedVersion> versions = new ArrayList<>();
+    for (ObjectKey key : records.keySet()) {
+      Replica newest = newest(key);
+      if (key.facet() != Facet.CHOICE && newest.entry().isLive() && !newest.entry().isRemoved()) {
+        // Earlier forms of the same write may be encrypted or coded in another way.
+        List<Replica> same =
+            records.get(key).stream()
+                .filter(one -> Replica.BY_BODY.compare(one, newest) == 0)
+                .toList();
+        versions.add(new SalvagedVersion(key, current.equals(Optional.of(key)), same, fragments));
+      }
+    }
+    lost.forEach(key -> versions.add(new SalvagedVersion(key, false, List.of(), fragments)));
+    return versions;
+  }
+
+  private Replica newest(ObjectKey key) {
+    return Collections.max(records.get(key), Replica.BY_BODY);
+  }
+
+  /// A name may have records in several policies until the reconciler has moved them. No version
+  /// is current if a lost one may have hidden it.
+  private Optional<Replica> current() throws IOException {
+    Map<ObjectKey, Map<ObjectKey, IndexEntry>> byPolicy = new HashMap<>();
+    for (ObjectKey key : records.keySet()) {
+      byPolicy.computeIfAbsent(key.own(), any -> new HashMap<>()).put(key, newest(key).entry());
+    }
+    List<Replica> shown = new ArrayList<>();
+    for (var policy : byPolicy.entrySet()) {
+      ObjectKey key = CurrentVersion.among(policy.getKey(), policy.getValue());
+      if (CurrentVersion.isCandidate(policy.getValue().get(key))) {
+        shown.add(newest(key));
+      }
+    }
+    return shown.stream()
+        .max(Replica.BY_BODY)
+        .filter(
+            one ->
+                lost.stream()
+                    .allMatch(
+                        key ->
+                            key.facet() == Facet.VERSION
+                                && one.clocks().data().isAfter(key.moment())));
+  }
+}
