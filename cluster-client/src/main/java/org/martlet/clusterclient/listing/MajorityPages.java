@@ -168,7 +168,8 @@ public final class MajorityPages implements ListingPages {
                 isHeld ? Timestamp.ZERO : cluster.reclaimedBefore(),
                 () -> nanosLeft() > 0,
                 (rows, bytes) -> copiedRows.add(rows));
-        Optional<Reply> page = new Reconciliation(members, poll, terms, patience).run(span);
+        Optional<Reply> page =
+            new Reconciliation(members, poll, terms, cluster.reclaimedBefore(), patience).run(span);
         page.ifPresent(found -> reconciled.increment());
         return page;
       } finally {

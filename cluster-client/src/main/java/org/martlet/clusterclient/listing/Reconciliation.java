@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.martlet.clusterclient.backend.Members;
 import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.exchange.RowExchange;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.RowSpan;
@@ -20,6 +21,9 @@ import org.martlet.common.runtime.Failures;
 /// lets every later read find what the page shows. No step waits for replicas to become equal, so
 /// constant writes do not prolong it. A full replica cannot be the source unless it lacks nothing,
 /// and the last step does without it.
+///
+/// A replica that has only the mark of a deletion tells of it once it is sent the deleted row
+/// (ADR 9). So if the last step has met rows that old, all three are repeated.
 ///
 /// - Bounds: those of a [RowExchange], one at a time.
 /// - Threads: one, which is blocked.
@@ -39,9 +43,20 @@ final class Reconciliation {
   /// Whether the last exchange has ended because its receiver is full.
   private boolean metFull;
 
+  private final Timestamp reclaimedBefore;
+
+  /// Whether the others may have deleted a row of the source, and kept only a mark of that.
+  private boolean metOldRow;
+
   /// @param poll has heard a majority
   /// @param patience for each answer
-  Reconciliation(Members members, Poll poll, RowExchange.Terms terms, Duration patience) {
+  Reconciliation(
+      Members members,
+      Poll poll,
+      RowExchange.Terms terms,
+      Timestamp reclaimedBefore,
+      Duration patience) {
+    this.reclaimedBefore = reclaimedBefore;
     this.members = members;
     this.poll = poll;
     this.terms = terms;
@@ -83,6 +98,7 @@ final class Reconciliation {
 
   private Optional<Reply> fromSource(RowSpan expected) throws InterruptedException {
     RowSpan span = expected;
+    Optional<RowSpan> offered = Optional.empty();
     for (int round = 0; gather(span); round++) {
       Optional<Reply> page =
           poll.pageFrom(source.node(), patience).filter(reply -> !reply.hasLeft());
@@ -93,7 +109,15 @@ final class Reconciliation {
       RowSpan needed = page.get().proof().span().orElse(span);
       RowSpan both = span.with(needed);
       if (both.equals(span) || others.stream().allMatch(other -> other.isLevelWith(source))) {
-        return spread(page.get(), needed) ? page : Optional.empty();
+        metOldRow = false;
+        if (!spread(page.get(), needed)) {
+          break;
+        }
+        if (!metOldRow
+            || offered.filter(before -> before.with(needed).equals(before)).isPresent()) {
+          return page;
+        }
+        offered = Optional.of(needed);
       }
       span = round == 0 ? both : opened(span, both);
     }
@@ -126,6 +150,7 @@ final class Reconciliation {
     metFull = false;
     try {
       RowExchange.Outcome outcome = exchange.thereOnly(span);
+      metOldRow |= exchange.hasDifferedBefore(reclaimedBefore);
       metFull = outcome == RowExchange.Outcome.PEER_FULL;
       if (outcome == RowExchange.Outcome.SAME) {
         return true;

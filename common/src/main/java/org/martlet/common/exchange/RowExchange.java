@@ -1,11 +1,14 @@
 package org.martlet.common.exchange;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.martlet.common.exchange.ListingRows.Summary;
 import org.martlet.common.model.Digest;
@@ -38,6 +41,7 @@ public final class RowExchange {
   private boolean stateSent;
   private boolean stateGot;
   private boolean notPrimary;
+  private long oldestDifference = Long.MAX_VALUE;
 
   /// The sides that had no room. They are sent nothing more, and the other direction goes on.
   private boolean peerFull;
@@ -84,6 +88,11 @@ public final class RowExchange {
   /// Sends the other side what it lacks of a span, and the listing's own state.
   public Outcome thereOnly(RowSpan span) throws ReplicaFault, LocalFault {
     return run(span, false);
+  }
+
+  /// Whether the peer has differed in a live local row from before this moment.
+  public boolean hasDifferedBefore(Timestamp moment) {
+    return oldestDifference < moment.ticks();
   }
 
   private Outcome run(RowSpan whole, boolean both) throws ReplicaFault, LocalFault {
@@ -164,7 +173,14 @@ public final class RowExchange {
             : LocalFault.in(() -> local.rows(listing, leaves, span, PAGE)).orElse(NONE);
     RowDigest.Page there =
         theirs.isEmpty() ? NONE : peer.rows(listing, leaves, span, PAGE).orElse(NONE);
-    return RowDifferences.of(here, there, terms.lapsedBefore());
+    RowDifferences found = RowDifferences.of(here, there, terms.lapsedBefore());
+    Set<String> names = Sets.newHashSet(Iterables.concat(found.ours(), found.theirs()));
+    for (RowDigest row : here.rows()) {
+      if (!row.deleted() && names.contains(row.name())) {
+        oldestDifference = Math.min(oldestDifference, row.ticks());
+      }
+    }
+    return found;
   }
 
   /// States travel with rows, or alone if there were no rows. If a listing was deleted before the
