@@ -287,7 +287,7 @@ final class ObjectMove {
 
   /// Whether a head has the copy's body, or a newer one.
   private static boolean isCopy(ObjectHead head, ObjectHead original) {
-    return head.isLive() && !after(original.data(), REMOVED).isAfter(head.data());
+    return head.isLive() && !head.isLost() && !after(original.data(), REMOVED).isAfter(head.data());
   }
 
   /// @return false if it has failed. That it has worked, only the heads of the devices tell

@@ -13,6 +13,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.object.CurrentObject;
 import org.martlet.storageservice.object.Found;
@@ -120,7 +121,7 @@ final class EtagCondition implements WriteCondition {
       Found found = objects.read(caller, path, how.newest());
       found.discard();
       return Optional.of(found.attributes());
-    } catch (KeyFailure unknown) {
+    } catch (KeyFailure | LostFailure unknown) {
       throw unknown;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING || failure.kind() == Failure.Kind.CONFLICT) {

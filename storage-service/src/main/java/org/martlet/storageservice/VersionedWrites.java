@@ -15,6 +15,7 @@ import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.object.CurrentObject;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectAccess;
@@ -96,7 +97,7 @@ final class VersionedWrites extends ObjectLayer {
     }
   }
 
-  /// Copies the current object to the archive, if there is one.
+  /// Copies the current object to the archive, if there is one that is not lost.
   ///
   /// @return its timestamp
   private Timestamp keep(FollowUp inner, ObjectPath path, Archive archive)
@@ -109,7 +110,7 @@ final class VersionedWrites extends ObjectLayer {
       store(copy, archive.version(path, at), version);
       return at;
     } catch (Failure failure) {
-      if (failure.kind() == Failure.Kind.MISSING) {
+      if (failure.kind() == Failure.Kind.MISSING || failure instanceof LostFailure) {
         return Timestamp.ZERO;
       }
       throw failure;

@@ -36,7 +36,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.LostPartFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Origin;
 import org.martlet.storageservice.container.SharedMemory;
@@ -235,7 +235,7 @@ class LongDownloadsTest {
             .orElseThrow();
     own.keep(first, "x".repeat(own.memory.all.get(first).bytes().length));
     assertThatThrownBy(() -> layer.read(caller, FILM, Reading.content()))
-        .isInstanceOf(LostPartFailure.class);
+        .isInstanceOf(LostFailure.class);
   }
 
   private record User(String login) implements Caller {

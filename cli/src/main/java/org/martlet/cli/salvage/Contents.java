@@ -3,6 +3,7 @@ package org.martlet.cli.salvage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.model.ObjectPath;
@@ -30,8 +31,10 @@ record Contents(Catalog catalog, PlainVersion.Keys keys) {
     catalog.forEachName(
         prefix.get().container() + "/" + prefix.get().text(),
         path -> {
-          for (SalvagedVersion stored : catalog.versions(path)) {
-            if (stored.isCurrent() || stored.isQuarantined()) {
+          List<SalvagedVersion> versions = catalog.versions(path);
+          boolean hasCurrent = versions.stream().anyMatch(SalvagedVersion::isCurrent);
+          for (SalvagedVersion stored : versions) {
+            if (hasCurrent ? stored.isCurrent() : stored.isQuarantined()) {
               PlainVersion segment = new PlainVersion(path, stored, keys);
               write(segment, segment.content(), to, 1);
             }

@@ -98,6 +98,9 @@ final class KeyOptions {
     }
     if (masters.backup != null) {
       Home home = new Home(scratch.resolve("home"));
+      // Also if the run is interrupted.
+      home.keyFile().toFile().deleteOnExit();
+      home.file(ConfigRole.PROXY_SERVER).toFile().deleteOnExit();
       Backup.read(masters.backup).encryption().storeIn(home);
       return managersOf(Optional.of(home));
     }

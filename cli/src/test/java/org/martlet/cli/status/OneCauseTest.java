@@ -29,6 +29,7 @@ import org.martlet.control.status.ClusterStatus.Node;
 import org.martlet.control.status.ClusterStatus.Pass;
 import org.martlet.control.status.ClusterStatus.RingState;
 import org.martlet.control.status.ClusterStatus.Warning;
+import org.martlet.control.status.Damage;
 import org.martlet.control.status.Remedies;
 import org.martlet.control.status.Samples;
 import org.martlet.control.status.Warnings;
@@ -172,7 +173,8 @@ class OneCauseTest {
             pending,
             remedies,
             Optional.empty(),
-            Map.of());
+            Map.of(),
+            Damage.NONE);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

@@ -14,6 +14,7 @@ import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
+import org.martlet.control.status.Damage;
 import org.martlet.control.status.Rates;
 import org.martlet.control.status.Remedies;
 import org.martlet.control.status.Samples;
@@ -149,7 +150,8 @@ final class WarningsTest {
                       List.of(),
                       Remedies.BY_HAND,
                       Optional.empty(),
-                      Map.of()),
+                      Map.of(),
+                      Damage.NONE),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

@@ -32,4 +32,9 @@ public record BackendAnswer(int status, Headers headers, Body body, Optional<Bac
   public boolean isSuccess() {
     return status / 100 == 2;
   }
+
+  /// Whether it shows a loss record. That can be a 503, or the head without its body.
+  public boolean isLost() {
+    return head().isLost();
+  }
 }

@@ -297,7 +297,10 @@ public final class BackendClient {
   /// nor is that of a device which does not vote yet.
   Vote vote(BackendNode node, BackendRequest request, Response response) {
     int status = response.status();
-    boolean abstains = status == 503 && request.headers().contains(BackendHeaders.CLAIM);
+    boolean abstains =
+        status == 503
+            && (request.headers().contains(BackendHeaders.CLAIM)
+                || response.headers().contains(BackendHeaders.LOST));
     if (status == 507) {
       limiter.unusable(node.device());
     } else if ((status >= 500 && status != 501 && !abstains) || isOurMistake(status)) {
@@ -307,7 +310,9 @@ public final class BackendClient {
     }
     int counted = isOurMistake(status) ? 503 : status;
     Vote vote = Votes.of(node.voter(), counted, request.path(), status, response.headers());
-    attended(node, vote);
+    if (!response.headers().contains(BackendHeaders.LOST)) {
+      attended(node, vote);
+    }
     if (counted >= 500 || (vote.standing() == Standing.FILLING && !node.handoff())) {
       answers.troubled(node, response);
     }

@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Response;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Standing;
 
@@ -82,7 +83,9 @@ final class Inquiry implements AutoCloseable {
       client.note(one.node, problem);
     }
     Reply reply;
-    if (response == null || client.vote(one.node, request, response).status() >= 500) {
+    if (response == null
+        || (client.vote(one.node, request, response).status() >= 500
+            && !response.headers().contains(BackendHeaders.LOST))) {
       order.failed(one.node.device(), nanos);
       reply = new Failed(number);
     } else {

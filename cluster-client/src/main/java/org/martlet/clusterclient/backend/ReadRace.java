@@ -17,6 +17,7 @@ import org.martlet.clusterclient.quorum.Vote;
 import org.martlet.clusterclient.quorum.Vote.Voter;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ObjectHead;
 
 /// Asks the devices of a partition for the same thing, one or more at a time, and returns the
@@ -185,6 +186,10 @@ final class ReadRace {
       return decision.failed(number);
     }
     Vote vote = client.vote(node, request, response);
+    if (response.headers().contains(BackendHeaders.LOST)) {
+      UnwantedBody.discard(response.body());
+      return decision.failed(number);
+    }
     if (vote.status() >= 500) {
       pace.order.failed(node.device(), nanos);
     } else {

@@ -317,6 +317,10 @@ public final class BackendHeaders {
   /// `true` in the response to a read: the device's [Fence] excludes the state that it shows.
   public static final String FENCED = "X-Backend-Fenced";
 
+  /// In the response to a read: the device has a loss record. Its value is the size and the ETag
+  /// of the lost body, or `unknown`.
+  public static final String LOST = "X-Backend-Lost";
+
   /// In any answer of a device that has no full vote about the name: see [Standing].
   public static final String STANDING = "X-Backend-Standing";
 

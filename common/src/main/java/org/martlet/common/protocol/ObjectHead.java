@@ -296,4 +296,9 @@ public final class ObjectHead {
   public Map<String, String> tags() {
     return TagText.parse(register(Register.TAGS));
   }
+
+  /// Whether it is that of a loss record, which is no replica of the body.
+  public boolean isLost() {
+    return headers.contains(BackendHeaders.LOST);
+  }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.json.OrEmpty;
 
 /// The devices of an object, container or account server.
 public record DevicesReport(List<Device> devices) {
@@ -91,7 +92,13 @@ public record DevicesReport(List<Device> devices) {
       CompactionReport compaction,
       AuditReport audit) {}
 
-  public record Repairs(long waiting, long dropped) {}
+  /// @param losses how many loss records the device has; absent means none
+  /// @param recorded how many of the quarantined records have left one; absent means none
+  public record Repairs(
+      long waiting,
+      long dropped,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long losses,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long recorded) {}
 
   /// What a device has of one policy.
   ///

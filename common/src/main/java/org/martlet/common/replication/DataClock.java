@@ -33,6 +33,10 @@ public record DataClock(Timestamp timestamp, boolean deleted, BodyEtag etag, lon
     return new DataClock(timestamp, true, BodyEtag.NONE, 0);
   }
 
+  public boolean isLoss() {
+    return Loss.of(etag.high(), etag.low(), size).isPresent();
+  }
+
   /// Whether it is a tombstone that is forgotten when it is old enough.
   public boolean isForgettable() {
     return deleted && !etag.equals(BodyEtag.MARKER);

@@ -28,7 +28,7 @@ record ClueReading(Survey survey, Cluster cluster) {
   /// Operators paste a path into a shell, and a server may say anything.
   private static final String HARMLESS_PATH = "/[A-Za-z0-9/._@+=:,-]{1,200}";
 
-  Clues clues(List<ClusterStatus.Device> devices, Optional<Hold> oldestImport) {
+  Clues clues(List<ClusterStatus.Device> devices, Optional<Hold> oldestImport, Damage damage) {
     Optional<Layout> layout = cluster.layout();
     return new Clues(
         silences(),
@@ -41,7 +41,8 @@ record ClueReading(Survey survey, Cluster cluster) {
         layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
         layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND,
         oldestImport,
-        keptParts());
+        keptParts(),
+        damage);
   }
 
   private Map<String, ReplicationReport.KeptParts> keptParts() {

@@ -31,7 +31,8 @@ public record Clues(
     List<String> pending,
     Remedies remedies,
     Optional<Hold> oldestImport,
-    Map<String, ReplicationReport.KeptParts> keptParts) {
+    Map<String, ReplicationReport.KeptParts> keptParts,
+    Damage damage) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -137,7 +137,8 @@ public final class Survey {
             own.hasMirrors() ? jobs.mirrors() : MirrorOverview.NONE);
     return new Warnings(
             status,
-            new ClueReading(this, cluster).clues(devices, own.oldestImport()),
+            new ClueReading(this, cluster)
+                .clues(devices, own.oldestImport(), Damage.of(this, nodes)),
             cluster.health(),
             asked)
         .added();

@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import org.martlet.control.status.ClusterStatus.Warning;
 /// The problems that an operator should act on: one for each cause, with one remedy. The rules run
 /// from causes to effects.
 public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant now) {
+  private static final int NAMED_LOSSES = 20;
   /// What warnings call the machine on which the survey runs.
   static final String HERE = "this machine";
 
@@ -33,6 +35,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
         .oldestImport()
         .ifPresent(hold -> JobWarnings.findLongImport(hold, health.importWarning(), now, found));
     new MirrorWarnings(health.mirrorWarning(), now, found).find(status.mirrors());
+    lossRecords(found);
     lostObjects(found);
     keptParts(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
@@ -66,9 +69,38 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
         status.mirrors());
   }
 
+  private void lossRecords(Findings found) {
+    List<String> lost = clues.damage().lost();
+    if (!lost.isEmpty()) {
+      found.add(
+          Problem.OBJECTS_LOST,
+          Level.CRITICAL,
+          "objects",
+          "these are damaged, and clients get 503 for them: "
+              + String.join(", ", Iterables.limit(lost, NAMED_LOSSES))
+              + (lost.size() > NAMED_LOSSES ? ", and more" : ""),
+          Remedy.of(
+              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. A name that is lost shows here once a client asks for it"));
+    }
+    clues
+        .damage()
+        .unrepaired()
+        .forEach(
+            (device, count) ->
+                found.add(
+                    Problem.OBJECTS_DAMAGED,
+                    Level.WARNING,
+                    device,
+                    Words.count(count) + " damaged replicas are not repaired yet",
+                    Remedy.of(
+                        "replication restores them if another disk has them: bring back those that are away")));
+  }
+
+  /// Those without a loss record: the cluster's own, and all on servers of earlier releases.
   private void lostObjects(Findings found) {
     for (ClusterStatus.Repairs repairs : status.repairs()) {
-      if (repairs.lost() > 0) {
+      if (repairs.lost() > 0
+          && !clues.damage().explained().contains(repairs.node() + " " + repairs.device())) {
         found.add(
             Problem.OBJECTS_LOST,
             Level.CRITICAL,

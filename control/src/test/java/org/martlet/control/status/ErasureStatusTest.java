@@ -192,7 +192,8 @@ final class ErasureStatusTest {
             List.of(),
             Remedies.BY_HAND,
             Optional.empty(),
-            Map.of());
+            Map.of(),
+            Damage.NONE);
     assertThat(problems(read()))
         .singleElement()
         .asString()

@@ -22,7 +22,8 @@ public final class Samples {
           List.of(),
           Remedies.BY_HAND,
           Optional.empty(),
-          Map.of());
+          Map.of(),
+          Damage.NONE);
 
   private Samples() {}
 

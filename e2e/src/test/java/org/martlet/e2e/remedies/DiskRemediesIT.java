@@ -217,9 +217,10 @@ class DiskRemediesIT extends RemedyCase {
     }
     machine.restart(AUDITING);
 
-    Warning warning = site.await(OBJECTS_LOST).says("store them again", "a restart of the server");
-    assertThat(machine.paste(warning.command("martlet log quarantine"))).contains("photos/large");
+    Warning warning = site.await(OBJECTS_LOST).says("store them again");
+    assertThat(warning.json().path("problem").asString()).contains("photos/large");
     site.store("large", Site.LARGE);
+    site.awaitHealth(OBJECTS_DAMAGED);
     machine.restart();
   }
 

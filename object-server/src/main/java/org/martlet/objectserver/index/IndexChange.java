@@ -45,6 +45,7 @@ public final class IndexChange {
   private final TombstoneIndex.Changes tombstones;
   private final MirrorIndex.Changes mirrors;
   private final FenceFilter.Changes fences;
+  private final LossIndex.Changes losses;
 
   /// By how much the queue grows.
   private int waiting;
@@ -63,6 +64,7 @@ public final class IndexChange {
     this.tombstones = index.tombstones().new Changes(batch);
     this.mirrors = index.mirrors().new Changes(batch);
     this.fences = index.fences().new Changes(batch);
+    this.losses = index.losses().new Changes(batch);
   }
 
   /// The keys of this change.
@@ -162,6 +164,9 @@ public final class IndexChange {
     PolicyCounts count = counts.getOrDefault(key.policy(), index.counts(key.policy()));
     counts.put(key.policy(), count.plus(key, entry, sign));
     VolumeUse.of(entry, (use, bytes) -> uses.merge(use, sign * bytes, Long::sum));
+    if (entry.isLoss()) {
+      losses.account(key, sign);
+    }
     if (entry.clocks() != null && key.isFence()) {
       fences.account(key, sign);
     }
@@ -250,11 +255,11 @@ public final class IndexChange {
     if (before.equals(after)) {
       return;
     }
-    if (before instanceof BodyLocation.InBlob blob) {
+    if (before instanceof BodyLocation.InBlob blob && !blob.equals(BodyLocation.LOST)) {
       batch.delete(Keys.BLOBS, Keys.blob(blob.id()));
       releasedBlobs.add(blob.id());
     }
-    if (after instanceof BodyLocation.InBlob blob) {
+    if (after instanceof BodyLocation.InBlob blob && !blob.equals(BodyLocation.LOST)) {
       batch.put(Keys.BLOBS, Keys.blob(blob.id()), Keys.object(key));
     }
   }
@@ -310,6 +315,7 @@ public final class IndexChange {
     tombstones.written();
     mirrors.written();
     fences.written();
+    losses.written();
     leaves.forEach(index::keepLeaf);
     if (ended != null) {
       index.ended(ended);

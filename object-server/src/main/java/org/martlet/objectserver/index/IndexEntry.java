@@ -115,6 +115,11 @@ public record IndexEntry(
     return clocks != null && clocks.isLive();
   }
 
+  /// Whether it is that of a loss record.
+  public boolean isLoss() {
+    return body.equals(BodyLocation.LOST);
+  }
+
   /// The same without these due marks.
   public IndexEntry withoutDue(long marks) {
     return new IndexEntry(

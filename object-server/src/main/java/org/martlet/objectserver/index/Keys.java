@@ -29,6 +29,7 @@ final class Keys {
   static final byte VOLUME_PREFIX = 'v';
   static final byte GONE_PREFIX = 'g';
   static final byte FENCES_PREFIX = 'f';
+  static final byte LOSSES_PREFIX = 'l';
 
   /// The first byte of keys in the queue; no sequence begins with it.
   private static final byte QUEUE = (byte) 0xff;

@@ -58,6 +58,7 @@ public final class ObjectIndex implements AutoCloseable {
   private final CachedStore store;
   private final TombstoneIndex tombstones;
   private final MirrorIndex mirrors;
+  private final LossIndex losses;
   private final UUID device;
   private final byte[] digestSecret;
   private final StateDigest digests;
@@ -93,6 +94,7 @@ public final class ObjectIndex implements AutoCloseable {
     this.store = new CachedStore(store, List.of(Keys.OBJECTS), CACHED_ENTRIES);
     this.tombstones = new TombstoneIndex(this.store);
     this.mirrors = new MirrorIndex(this.store);
+    this.losses = new LossIndex(this.store);
     this.roots = new RootCache(this.store);
     this.device = device;
     this.digestSecret = digestSecret.clone();
@@ -142,10 +144,11 @@ public final class ObjectIndex implements AutoCloseable {
     }
   }
 
-  private void loadMeta(ByteBuffer key, ByteBuffer value) {
+  private void loadMeta(ByteBuffer key, ByteBuffer value) throws KeyValueFault {
     byte prefix = key.get();
     switch (prefix) {
       case Keys.FENCES_PREFIX -> fences.load(key, value);
+      case Keys.LOSSES_PREFIX -> losses.load(key);
       case Keys.POLICY_PREFIX ->
           counts.put(Short.toUnsignedInt(key.getShort()), PolicyCounts.read(value));
       case Keys.VOLUME_PREFIX, Keys.GONE_PREFIX ->
@@ -170,6 +173,7 @@ public final class ObjectIndex implements AutoCloseable {
     mirrors.clear();
     uses.clear();
     fences.clear();
+    losses.clear();
     waiting.set(0);
     changedLeaves.clear();
     roots.clear();
@@ -371,6 +375,10 @@ public final class ObjectIndex implements AutoCloseable {
 
   public FenceFilter fences() {
     return fences;
+  }
+
+  public LossIndex losses() {
+    return losses;
   }
 
   public MirrorIndex mirrors() {

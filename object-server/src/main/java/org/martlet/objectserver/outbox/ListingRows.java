@@ -17,6 +17,7 @@ import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
 
@@ -54,7 +55,7 @@ public final class ListingRows {
         state.contentType().timestamp(),
         state.metadata().timestamp(),
         deleted,
-        deleted ? 0 : size(data, state.data().size()),
+        deleted ? 0 : size(data, LossRecords.size(state.data())),
         deleted ? etagOfDeleted(state) : etag(state.data(), record.key().moment()),
         deleted ? "" : contentType(state),
         record.key().policy(),

@@ -18,6 +18,7 @@ import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.objectserver.index.EntryCodec;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 
@@ -66,6 +67,9 @@ public final class Catalog implements AutoCloseable {
 
           @Override
           public void name(ObjectRecord record) throws IOException {
+            if (record.path().equals(LossRecords.UNNAMED)) {
+              return;
+            }
             byte[] hash = record.key().hash().bytes();
             store.write(
                 store

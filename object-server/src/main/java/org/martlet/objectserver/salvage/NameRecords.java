@@ -1,8 +1,10 @@
 package org.martlet.objectserver.salvage;
 
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,20 +26,27 @@ final class NameRecords {
       MultimapBuilder.treeKeys().arrayListValues().build();
   private final ListMultimap<Timestamp, Replica> fragments = ArrayListMultimap.create();
 
-  /// The records that are in quarantine wherever they were.
+  /// The records that have gone to quarantine without leaving their clocks.
   private final Set<ObjectKey> lost = new TreeSet<>();
 
   NameRecords(List<Replica> replicas) throws IOException {
+    Multiset<ObjectKey> quarantined = HashMultiset.create();
     for (Replica one : replicas) {
       if (one.entry().isPresent() && one.key().isFragment()) {
         fragments.put(one.key().moment(), one);
       } else if (one.entry().isPresent()) {
         records.put(one.key(), one);
       } else if (!one.key().isFragment() && one.device().isQuarantined(one.key(), one.entry())) {
-        lost.add(one.key());
+        quarantined.add(one.key());
       }
     }
-    lost.removeAll(records.keySet());
+    // Unlike a version, the record that a minority has may be an earlier one.
+    quarantined.elementSet().stream()
+        .filter(
+            key ->
+                records.get(key).size()
+                    <= (key.facet() == Facet.VERSION ? 0 : quarantined.count(key)))
+        .forEach(lost::add);
   }
 
   List<SalvagedVersion> versions() throws IOException {
@@ -45,17 +54,30 @@ final class NameRecords {
     List<SalvagedVersion> versions = new ArrayList<>();
     for (ObjectKey key : records.keySet()) {
       Replica newest = newest(key);
-      if (key.facet() != Facet.CHOICE && newest.entry().isLive() && !newest.entry().isRemoved()) {
-        // Earlier forms of the same write may be encrypted or coded in another way.
-        List<Replica> same =
-            records.get(key).stream()
-                .filter(one -> Replica.BY_BODY.compare(one, newest) == 0)
-                .toList();
-        versions.add(new SalvagedVersion(key, current.equals(Optional.of(key)), same, fragments));
+      version(newest, current.equals(Optional.of(key))).ifPresent(versions::add);
+      if (newest.entry().isLoss()) {
+        // The lost write may have failed.
+        records.get(key).stream()
+            .filter(one -> !one.entry().isLoss())
+            .max(Replica.BY_BODY)
+            .flatMap(before -> version(before, false))
+            .ifPresent(versions::add);
       }
     }
     lost.forEach(key -> versions.add(new SalvagedVersion(key, false, List.of(), fragments)));
     return versions;
+  }
+
+  private Optional<SalvagedVersion> version(Replica of, boolean isCurrent) {
+    if (of.key().facet() == Facet.CHOICE || !of.entry().isLive() || of.entry().isRemoved()) {
+      return Optional.empty();
+    }
+    // Earlier forms of the same write may be encrypted or coded in another way.
+    List<Replica> same =
+        records.get(of.key()).stream()
+            .filter(one -> Replica.BY_BODY.compare(one, of) == 0)
+            .toList();
+    return Optional.of(new SalvagedVersion(of.key(), isCurrent, same, fragments));
   }
 
   private Replica newest(ObjectKey key) {

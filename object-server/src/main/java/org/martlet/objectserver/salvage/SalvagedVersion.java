@@ -47,12 +47,12 @@ public final class SalvagedVersion {
 
   /// Whether servers have found all its replicas damaged. It may have been the current one.
   public boolean isQuarantined() {
-    return replicas.isEmpty();
+    return replicas.stream().allMatch(one -> one.entry().isLoss());
   }
 
   public ObjectState state() throws IOException {
     List<ObjectState> states = new ArrayList<>();
-    for (Replica one : replicas) {
+    for (Replica one : isQuarantined() ? List.<Replica>of() : replicas) {
       one.device().state(key, one.entry()).ifPresent(states::add);
     }
     return states.stream()

@@ -278,7 +278,11 @@ final class ReconHandler {
             store.faults().quarantinedObjects(),
             store.quarantine(),
             store.queued(),
-            new DevicesReport.Repairs(device.repairs().size(), device.repairs().dropped()),
+            new DevicesReport.Repairs(
+                device.repairs().size(),
+                device.repairs().dropped(),
+                store.losses().count(),
+                store.losses().recorded()),
             lastPass(device),
             counts(device),
             store.wholePolicies(),

@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.CodedBody;
+import org.martlet.common.replication.Loss;
 
 /// The part of the state that a PUT or a DELETE sets: a body's identity with the headers that stay
 /// with it, or a tombstone.
@@ -65,5 +66,10 @@ public record DataVersion(
       order = Long.compare(size, other.size);
     }
     return order == 0 ? headers.compareTo(other.headers) : order;
+  }
+
+  /// Empty unless this is of a loss record.
+  public Optional<Loss> loss() {
+    return Loss.of(etag.high(), etag.low(), size);
   }
 }

@@ -54,7 +54,7 @@ public final class Forms {
   /// The ETag for readers, conditions and rows.
   public static String shownEtag(DataVersion body) {
     String kept = body.headers().get(Attributes.CONTENT_ETAG);
-    return kept == null ? body.etag().toString() : kept;
+    return kept == null ? LossRecords.etag(body).orElseGet(body.etag()::toString) : kept;
   }
 
   /// A text that sorts as the forms of one write do; empty for the first one.

@@ -1,6 +1,8 @@
 package org.martlet.objectserver.state;
 
+import java.util.Optional;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.Loss;
 
 /// The short form of an [ObjectState]. The index of a device stores it, and replicas compare it.
 ///
@@ -38,5 +40,10 @@ public record ObjectClocks(
   public Timestamp oldest() {
     Timestamp older = data.isAfter(contentType) ? contentType : data;
     return older.isAfter(metadata) ? metadata : older;
+  }
+
+  /// Empty unless this is of a loss record.
+  public Optional<Loss> loss() {
+    return Loss.of(etag.high(), etag.low(), size);
   }
 }

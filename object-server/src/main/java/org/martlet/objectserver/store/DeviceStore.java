@@ -109,6 +109,8 @@ public interface DeviceStore extends AutoCloseable {
   /// Whether the record was found damaged, and nothing has replaced it.
   boolean isQuarantined(ObjectKey key) throws StoreFault;
 
+  Losses losses();
+
   /// The record that a name stands for: its own, or the version that is current.
   ///
   /// @param own the key of the name's own record

@@ -24,4 +24,7 @@ public sealed interface BodyLocation {
   ///
   /// @param id the number that names the file
   record InBlob(long id) implements BodyLocation {}
+
+  /// That of a loss record. No blob has this id, so earlier releases find the record damaged.
+  BodyLocation LOST = new InBlob(0);
 }

@@ -95,6 +95,9 @@ public final class VolumeScanner {
   }
 
   private static Envelope envelope(RecordHeader header, ByteBuffer head) throws MalformedRecord {
+    if (head.limit() < header.headLength()) {
+      throw new MalformedRecord("envelope is cut short", null);
+    }
     ByteBuffer bytes = head.slice(header.bytes(), header.envelopeLength());
     if (!RecordReader.envelopeMatches(header, bytes)) {
       throw new MalformedRecord("envelope is damaged", null);

@@ -389,7 +389,7 @@ class CodedRecordsIT {
             file -> file.getParent().endsWith("volumes"),
             FaultyDisk.Fault.WRONG_BYTES)
         .andAllAfter();
-    assertThat(get().status()).isEqualTo(404);
+    assertThat(get().status()).isEqualTo(503);
     node.faults.heal();
     assertThat(ask(body)).containsExactly(UNSURE);
     rebuildIndex();

@@ -22,7 +22,7 @@ import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.KeyFailure;
-import org.martlet.storageservice.container.LostPartFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.SegmentFailure;
 import org.martlet.storageservice.container.SizeFailure;
@@ -68,7 +68,7 @@ final class ErrorAnswers {
           new S3Exception(
               ErrorCode.INVALID_REQUEST,
               "A segment of this large object is gone, has changed, or you may not read it.");
-      case LostPartFailure lost -> byKind(lost.asServerError(), about, bucketExists);
+      case LostFailure lost -> byKind(lost.asServerError(), about, bucketExists);
       case StorageClassFailure unknown ->
           new S3Exception(ErrorCode.INVALID_STORAGE_CLASS, String.valueOf(unknown.text()))
               .with("StorageClassRequested", unknown.requested());

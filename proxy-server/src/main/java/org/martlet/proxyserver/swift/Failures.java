@@ -6,7 +6,7 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
-import org.martlet.storageservice.container.LostPartFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.SymlinkFailure;
 
 /// Translates failures of the service into Swift's answers.
@@ -16,7 +16,7 @@ public final class Failures {
   private Failures() {}
 
   public static ApiException answer(Failure failure) {
-    if (failure instanceof LostPartFailure lost) {
+    if (failure instanceof LostFailure lost) {
       return answer(lost.asServerError());
     }
     int status =

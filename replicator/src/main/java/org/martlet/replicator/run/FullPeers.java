@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
@@ -92,6 +93,17 @@ public final class FullPeers {
             former ->
                 !Collections.disjoint(former, selfLabels)
                     && Collections.disjoint(former, primariesOf(ring, hash)));
+  }
+
+  /// The labels of a name's primaries, by the present ring and by each previous one.
+  List<Set<String>> primariesByRing(ObjectHash hash) {
+    return Stream.concat(Stream.of(ring), previous.stream())
+        .map(one -> primariesOf(one, hash))
+        .toList();
+  }
+
+  Set<String> selfLabels() {
+    return selfLabels;
   }
 
   int previousRings() {

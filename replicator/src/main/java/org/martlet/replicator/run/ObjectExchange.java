@@ -149,7 +149,7 @@ public final class ObjectExchange implements SpaceExchange {
       Pass pass, RingDevice peer, List<RecordDifference.Push> pushes)
       throws ReplicaFault, LocalFault {
     Map<RecordName, Pusher.Pushed> results = new HashMap<>();
-    pusher.push(pass, peer.id(), peer(peer), pushes, results);
+    pusher.push(pass, peer.id(), peer(peer), orphans.screen(pass, pushes), results);
     orphans.forgetAmong(pass, results);
     return results;
   }
@@ -170,7 +170,9 @@ public final class ObjectExchange implements SpaceExchange {
     for (Map.Entry<RingDevice, List<RecordEntry>> some : pass.missing().byPeer().entrySet()) {
       List<RecordDifference.Push> wanted = new ArrayList<>();
       for (RecordEntry theirs : some.getValue()) {
-        wanted.addAll(wanted(pass, theirs));
+        if (orphans.mayFetch(pass, theirs)) {
+          wanted.addAll(wanted(pass, theirs));
+        }
       }
       if (!wanted.isEmpty() && !fetch(pass, some.getKey(), wanted)) {
         return false;
@@ -553,7 +555,7 @@ public final class ObjectExchange implements SpaceExchange {
     private void push(RingDevice primary, List<RecordDifference.Push> pushes) throws LocalFault {
       Map<RecordName, Pusher.Pushed> results = new HashMap<>();
       try {
-        pusher.push(pass, primary.id(), peer(primary), pushes, results);
+        pusher.push(pass, primary.id(), peer(primary), orphans.screen(pass, pushes), results);
       } catch (ReplicaFault e) {
         pass.failed(primary, e);
       }

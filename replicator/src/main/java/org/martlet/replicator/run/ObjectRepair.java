@@ -90,7 +90,9 @@ record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLon
     try {
       RecordRange one = RecordRange.of(name);
       for (RecordEntry entry : exchange.peer(primary).records(one, 1).page().entries()) {
-        copies.put(primary, entry.clocks().data());
+        if (!entry.clocks().data().isLoss()) {
+          copies.put(primary, entry.clocks().data());
+        }
       }
       return true;
     } catch (ReplicaFault e) {

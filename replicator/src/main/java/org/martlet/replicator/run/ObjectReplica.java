@@ -20,7 +20,9 @@ public interface ObjectReplica extends Replica {
 
   /// The device's records in a range, and whether, by its own ring, it is a primary of the
   /// partition in which the range begins.
-  record Listed(RecordPage page, boolean isPrimary) {}
+  ///
+  /// @param votes whether it has all that it has acknowledged of the range's first name
+  record Listed(RecordPage page, boolean isPrimary, boolean votes) {}
 
   /// The result of copying one record.
   ///

@@ -243,7 +243,7 @@ final class SimDevice {
       entries.add(new RecordEntry(each.getKey(), held.state().clocks(), held.sequence()));
     }
     return new ObjectReplica.Listed(
-        ModelReplica.page(range, entries, most), isPrimaryOf(range.first()));
+        ModelReplica.page(range, entries, most), isPrimaryOf(range.first()), false);
   }
 
   String mark() {

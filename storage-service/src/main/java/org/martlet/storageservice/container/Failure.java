@@ -18,7 +18,7 @@ public sealed class Failure extends RuntimeException
         FragmentsAway,
         ImportFailure,
         KeyFailure,
-        LostPartFailure,
+        LostFailure,
         MemoryFailure,
         SegmentFailure,
         SizeFailure,

@@ -24,6 +24,7 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.object.ContainerVersioning;
+import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -60,7 +61,8 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
 
   @Override
   public Held look(VersionId version) throws InterruptedException {
-    return held(cluster.writes().look(caller, path, Optional.of(version)));
+    return held(
+        ForeignWrites.unlessLost(() -> cluster.writes().look(caller, path, Optional.of(version))));
   }
 
   private Held held(ObjectHead head) throws InterruptedException {

@@ -12,7 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
-import org.martlet.storageservice.container.LostPartFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.SegmentFailure;
 
 /// Joins several bodies. The next ones are opened shortly before the current one ends, so that the
@@ -103,7 +103,7 @@ public final class SegmentsBody implements Body {
     if (fault.getCause() instanceof KeyFailure noKey) {
       return noKey;
     }
-    if (fault.getCause() instanceof LostPartFailure lost) {
+    if (fault.getCause() instanceof LostFailure lost) {
       return lost;
     }
     boolean later =

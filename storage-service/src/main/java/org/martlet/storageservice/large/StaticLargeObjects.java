@@ -25,7 +25,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
-import org.martlet.storageservice.container.LostPartFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SegmentFailure;
@@ -188,7 +188,7 @@ public final class StaticLargeObjects extends ObjectLayer {
       room.pieces.close();
       room.parts.close();
       if (e instanceof SegmentFailure && isOfParts(found)) {
-        throw new LostPartFailure();
+        throw LostFailure.ofPart();
       }
       throw e;
     }

@@ -8,6 +8,7 @@ import org.martlet.common.mirror.SentNote;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.object.ForeignWrites;
 
 /// The records of one name in this cluster, as mirrors read them. It checks no right, and follows
 /// no link or manifest.
@@ -34,4 +35,9 @@ public interface NameRecords {
 
   /// Stores what a mirror has done with a state of a version.
   void note(Mirror mirror, ObjectHead seen, SentNote note) throws InterruptedException;
+
+  /// As [#look] at a destination, where the source can replace what is lost.
+  default ObjectHead lookForCopy(Optional<VersionId> version) throws InterruptedException {
+    return ForeignWrites.unlessLost(() -> look(version));
+  }
 }

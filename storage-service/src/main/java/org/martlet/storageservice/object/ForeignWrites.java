@@ -25,6 +25,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.CopyPermit;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
 import org.martlet.storageservice.policy.Action;
@@ -81,7 +82,21 @@ public final class ForeignWrites {
     return head(writer.readSettled(forReading(caller, path), version));
   }
 
+  /// A head for a caller who can store the version again: a lost one counts as missing.
+  public static ObjectHead unlessLost(Failure.Blocking<ObjectHead> look)
+      throws InterruptedException {
+    try {
+      ObjectHead head = look.get();
+      return head.isLost() ? ObjectHead.UNKNOWN : head;
+    } catch (LostFailure lost) {
+      return ObjectHead.UNKNOWN;
+    }
+  }
+
   private static ObjectHead head(BackendAnswer answer) {
+    if (!answer.isSuccess() && answer.isLost()) {
+      throw LostFailure.ofObject();
+    }
     if (!answer.isSuccess() && answer.status() != 404) {
       throw Failure.ofStatus(answer.status(), "writing a copied version");
     }

@@ -21,6 +21,7 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.object.Objects.Deleted;
@@ -84,8 +85,12 @@ public final class ReplicatedStore implements BodyStore {
       throws InterruptedException {
     BackendAnswer answer = reader.read(target, how, now);
     try {
-      if (answer.status() < 500) {
+      if (answer.status() < 500 || answer.isLost()) {
         admission.accept(answer.headers());
+      }
+      // A reader without keys wants only the record: its tags, its locks, or whether it is there.
+      if (answer.isLost() && (answer.status() >= 500 || how.usesKeys())) {
+        throw LostFailure.ofObject();
       }
     } catch (RuntimeException refusal) {
       answer.discard();

@@ -59,7 +59,10 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
       Caller caller, ObjectPath path, Timestamp at, NewObject object, Body body)
       throws InterruptedException {
     mustAdmit(caller, access.writable(caller, path), at);
-    if (records.lookSettled(caller, path, Optional.empty()).stored().ticks() >= at.ticks()) {
+    if (ForeignWrites.unlessLost(() -> records.lookSettled(caller, path, Optional.empty()))
+            .stored()
+            .ticks()
+        >= at.ticks()) {
       return Optional.empty();
     }
     Replica mark = new Replica(at.ticks(), "sync", Timestamp.of(caller.at()));

@@ -2,7 +2,8 @@ package org.martlet.launcher.store.steps;
 
 /// The only faults from which the steps keep away. Each goes when the product is mended.
 enum KnownFault {
-  /// Damage of the only replica looks as if nothing had been written.
+  /// A lost disk with the only replica looks as if nothing had been written, and the model knows
+  /// no lost versions. `LostObjectsIT` has the damage of last replicas.
   LAST_COPY,
   /// Disks that were all out of touch for `reclaim_age` are refused.
   ALL_AWAY_FOR_A_WEEK,

@@ -73,6 +73,17 @@ public final class OpenSite {
                 "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"));
   }
 
+  /// Plays a line of a script, but compares nothing afterwards.
+  public void play(String line) throws IOException {
+    Step step = Step.parse(line);
+    Step.constant(Action.class, step.verb()).on.apply(stage).play(step);
+  }
+
+  /// The second site.
+  public Site other() {
+    return stage.other.orElseThrow();
+  }
+
   /// Every service has a turn.
   public void runServices() {
     stage.services.round();

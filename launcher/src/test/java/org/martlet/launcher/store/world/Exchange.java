@@ -93,6 +93,9 @@ public final class Exchange {
       String[] field = line.split(":", 2);
       headers.put(field[0].toLowerCase(Locale.ROOT), field[1].strip());
     }
+    if (call.method().equals("HEAD")) {
+      return new Answer(status, headers, new byte[0]);
+    }
     return new Answer(
         status,
         headers,

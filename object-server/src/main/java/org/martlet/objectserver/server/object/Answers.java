@@ -9,11 +9,13 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.Reserves;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.DirectMemory;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 import org.slf4j.Logger;
@@ -52,6 +54,14 @@ public final class Answers {
       headers.set(BackendHeaders.DELETE_MARKER, "true");
     }
     return headers;
+  }
+
+  /// 503 for a loss record. The device is sound, but has no vote on this record.
+  static Refused lost(ObjectState state, Headers headers) {
+    headers.set(
+        BackendHeaders.LOST, String.valueOf(state.data().headers().get(BackendHeaders.LOST)));
+    Standing.FILLING.write(headers);
+    return new Refused(503, "The drive has lost its replica to damage", headers);
   }
 
   public static Refused conflict(Timestamp stored) {

@@ -15,15 +15,17 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.objectserver.server.device.Primaries;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.store.StoredObject;
 
 /// The first step of an exclusive write. The device promises to accept no such write with an older
 /// timestamp any more, and answers with the current state of the name.
@@ -95,11 +97,7 @@ final class ClaimHandler {
       throws StoreFault {
     Standings.mustKnowAll(call);
     Timestamp timestamp = call.timestamp();
-    Optional<ObjectRecord> there =
-        call.device()
-            .store()
-            .read(call.device().store().current(call.key()))
-            .map(StoredObject::record);
+    Optional<ObjectRecord> there = current(call, claim);
     Timestamp data = there.map(record -> record.state().data().timestamp()).orElse(Timestamp.ZERO);
     if (!claim.promises()) {
       return CompletableFuture.completedFuture(Response.empty(202, told(call, there, data)));
@@ -125,6 +123,20 @@ final class ClaimHandler {
                 outcome instanceof MutationOutcome.PreconditionFailed && attempts > 1
                     ? call.device().lane().callAsync(() -> claim(call, claim, attempts - 1))
                     : withStanding(lockable, claim.bypass(), answer(call, there, data, outcome)));
+  }
+
+  /// @throws Refused 503 if a condition would be held against lost attributes
+  private static Optional<ObjectRecord> current(ChangeCall call, Claim claim) throws StoreFault {
+    ObjectKey key = call.device().store().current(call.key());
+    Optional<ObjectState> state = call.with(key).stored();
+    if (state.isEmpty()) {
+      // The read may have found it damaged.
+      Standings.mustLackNothing(call);
+    } else if (LossRecords.lacksAttributes(state.get())
+        && claim.version().filter(VersionId::isLockable).isEmpty()) {
+      throw Answers.lost(state.get(), new Headers());
+    }
+    return state.map(found -> new ObjectRecord(key, call.path(), found));
   }
 
   /// Reads the decisions about a version after the promise: after that, the device accepts no older

@@ -15,6 +15,7 @@ import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ObjectRings;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueTargets;
@@ -86,7 +87,9 @@ public final class ListingUpdates {
   }
 
   private static Response reporting(Response answer, ObjectRecord record, List<String> takenBy) {
-    new RowReport(ListingRows.row(record), takenBy).write(answer.headers());
+    if (LossRecords.hasRow(record)) {
+      new RowReport(ListingRows.row(record), takenBy).write(answer.headers());
+    }
     return answer;
   }
 
@@ -99,7 +102,7 @@ public final class ListingUpdates {
     if (rings.replica(key.policy(), key.hash(), device.name()).isEmpty()) {
       device.repairs().add(key, Repairs.Reason.HANDOFF);
     }
-    if (due.isEmpty()) {
+    if (due.isEmpty() || !LossRecords.hasRow(stored.now())) {
       return CompletableFuture.completedFuture(List.of());
     }
     OutboxDevice from = new OutboxDevice(device.name(), device.store(), device.lane());

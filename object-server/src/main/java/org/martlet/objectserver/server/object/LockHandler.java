@@ -10,9 +10,11 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand.Decide;
 import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.protocol.VersionStanding;
 import org.martlet.common.protocol.VersionStanding.State;
 import org.martlet.objectserver.server.device.Primaries;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.state.Registers;
@@ -57,10 +59,12 @@ final class LockHandler {
 
   /// Adds the state of a version to the answer to a claim.
   Response tell(ChangeCall call, boolean bypass, Response answer) throws StoreFault {
+    Optional<ObjectState> stored = call.stored();
+    if (stored.filter(LossRecords::lacksAttributes).isPresent()) {
+      Standing.FILLING.write(answer.headers());
+    }
     VersionStanding standing =
-        call.stored()
-            .map(state -> standing(call, bypass, state))
-            .orElseGet(VersionStanding::absent);
+        stored.map(state -> standing(call, bypass, state)).orElseGet(VersionStanding::absent);
     answer.headers().set(BackendHeaders.REMOVAL, standing.toString());
     return answer;
   }

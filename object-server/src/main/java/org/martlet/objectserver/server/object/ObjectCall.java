@@ -8,7 +8,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectState;
@@ -41,13 +43,36 @@ public record ObjectCall(ServerRequest server, Device device, ObjectPath path, O
         .orElseGet(() -> Timestamp.of(clock.instant()));
   }
 
-  /// The state of the object on this device; empty if it was just found damaged. Blocks.
+  /// The state of the object on this device. Blocks.
   Optional<ObjectState> stored() throws StoreFault {
-    try {
-      return device.store().read(key).map(object -> object.record().state());
-    } catch (StoreFault.Damaged e) {
-      return Optional.empty();
+    Optional<ObjectState> state = afterDamage(this::read);
+    if (state.flatMap(found -> found.data().loss()).equals(Optional.of(Loss.NAME))) {
+      device.store().losses().name(key, path);
+      return afterDamage(this::read);
     }
+    return state;
+  }
+
+  private Optional<ObjectState> read() throws StoreFault {
+    return device.store().read(key).map(object -> object.record().state());
+  }
+
+  interface Read<T> {
+    T run() throws StoreFault;
+  }
+
+  /// If a read finds damage, repeats it on what has taken the record's place.
+  ///
+  /// @throws Refused 503 if nothing could take it
+  static <T> T afterDamage(Read<T> read) throws StoreFault {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      try {
+        return read.run();
+      } catch (StoreFault.Damaged reported) {
+        // The store has logged it.
+      }
+    }
+    throw new Refused(503, "The drive's replica is damaged");
   }
 
   /// Whether a read treats an expired object as if it had not expired.

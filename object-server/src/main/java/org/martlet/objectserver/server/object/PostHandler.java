@@ -12,6 +12,7 @@ import org.martlet.common.protocol.DeviceCommand.Post;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.state.ContentType;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectState;
@@ -20,6 +21,7 @@ import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.Precondition;
+import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.StoredObject;
 
 /// Changes an object without a new body: replaces its metadata, or sets registers.
@@ -42,7 +44,7 @@ final class PostHandler {
             DueTargets.NONE);
     return call.device()
         .lane()
-        .callAsync(() -> call.submit(Guard.NONE, set))
+        .callAsync(() -> submit(call, set))
         .thenCompose(outcome -> registersAnswer(call, wanted.data(), outcome));
   }
 
@@ -80,7 +82,7 @@ final class PostHandler {
         new Mutation.Post(call.key(), metadata, contentType(post, timestamp), condition, due);
     return call.device()
         .lane()
-        .callAsync(() -> call.submit(Guard.NONE, mutation))
+        .callAsync(() -> submit(call, mutation))
         .thenCompose(
             outcome -> {
               if (unseals.get()) {
@@ -88,6 +90,19 @@ final class PostHandler {
               }
               return answer(call, due, outcome);
             });
+  }
+
+  /// @throws Refused 503 if the attributes are lost
+  private static CompletableFuture<MutationOutcome> submit(ChangeCall call, Mutation change)
+      throws StoreFault {
+    Optional<ObjectState> lost =
+        call.device().store().losses().count() == 0
+            ? Optional.empty()
+            : call.stored().filter(LossRecords::lacksAttributes);
+    if (lost.isPresent()) {
+      throw Answers.lost(lost.get(), new Headers());
+    }
+    return call.submit(Guard.NONE, change);
   }
 
   /// Whether clear metadata would replace that of an encrypted object, as from a proxy that does

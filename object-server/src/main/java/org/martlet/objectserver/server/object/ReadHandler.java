@@ -27,6 +27,7 @@ import org.martlet.common.protocol.Standing;
 import org.martlet.objectserver.server.device.BodyLayout;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.state.Forms;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -55,7 +56,7 @@ public final class ReadHandler {
 
   public CompletableFuture<Response> get(ObjectCall call) {
     Timestamp now = call.readTime(clock);
-    return call.device().lane().call(() -> open(call, now));
+    return call.device().lane().call(() -> ObjectCall.afterDamage(() -> open(call, now)));
   }
 
   public CompletableFuture<Response> head(ObjectCall call) {
@@ -98,19 +99,19 @@ public final class ReadHandler {
 
   private static Response state(ObjectKey shown, ObjectClocks clocks, String digest) {
     Headers headers = Answers.clocks(shown, clocks).add(BackendHeaders.STATE, digest);
+    clocks.loss().ifPresent(any -> Standing.FILLING.write(headers));
     return Response.empty(clocks.isLive() ? 204 : 404, headers);
   }
 
   private Response look(ObjectCall call, Timestamp now) throws StoreFault {
     call.device().checkAnswers();
     ObjectKey shown = call.shown();
-    ObjectRecord record = found(call, shown, call.device().store().read(shown)).record();
-    ObjectState state = record.state();
-    Headers headers = headersIfShown(call, record, now);
+    ObjectState state = found(call, shown, call.with(shown).stored());
+    Headers headers = headersIfShown(call, new ObjectRecord(shown, call.path(), state), now);
     madeCurrent(call).ifPresent(at -> headers.set(BackendHeaders.MADE_CURRENT, at.internal()));
     int status = status(call, state);
     if (status == 200) {
-      headers.set("Content-Length", state.data().size());
+      headers.set("Content-Length", LossRecords.size(state.data()));
     }
     return Response.empty(status, headers);
   }
@@ -136,6 +137,14 @@ public final class ReadHandler {
     try {
       ObjectRecord record = object.object().record();
       ObjectState state = record.state();
+      if (state.data().loss().isPresent()) {
+        ObjectState named = found(call, shown, call.with(shown).stored());
+        if (named.data().loss().isEmpty()) {
+          return open(call, now);
+        }
+        throw Answers.lost(
+            named, headersIfShown(call, record.withState(named), now).remove("Content-Type"));
+      }
       Headers headers = headersIfShown(call, record, now);
       headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(object.crc32c()));
       boolean isCoded = state.data().isCoded();
@@ -172,12 +181,17 @@ public final class ReadHandler {
     throw Answers.notFound(headers);
   }
 
-  /// @throws Refused 404 if clients see no object; 501 if the reader would misunderstand it
+  /// @throws Refused 404 if clients see no object; 501 if the reader would misunderstand it; 503
+  ///     if the attributes are lost
   private static Headers headersIfShown(ObjectCall call, ObjectRecord record, Timestamp now)
       throws StoreFault {
     ObjectState state = record.state();
     ObjectClocks clocks = state.clocks();
     String digest = StateDigests.of(call, record.key(), Optional.of(clocks));
+    if (LossRecords.lacksAttributes(state)) {
+      throw Answers.lost(
+          state, Answers.clocks(record.key(), clocks).add(BackendHeaders.STATE, digest));
+    }
     boolean ended =
         state.registers().isRemoved()
             || Expiry.hasPassed(state, now)
@@ -197,6 +211,7 @@ public final class ReadHandler {
       throw new Refused(501, "The object is encrypted. Upgrade the server that reads it.");
     }
     Headers headers = headers(record).add(BackendHeaders.STATE, digest);
+    clocks.loss().ifPresent(any -> Standing.FILLING.write(headers));
     Fences.mark(call, clocks.data(), headers);
     return headers;
   }

@@ -56,11 +56,14 @@ public final class Standings {
         .handle(
             (answer, failure) -> {
               Response response = failure == null ? answer : Answers.of(failure);
-              Standing after = of(call);
-              (BY_WEIGHT.indexOf(after) > BY_WEIGHT.indexOf(before) ? after : before)
+              heavier(heavier(before, of(call)), Standing.of(response.headers()))
                   .write(response.headers());
               return response;
             });
+  }
+
+  private static Standing heavier(Standing one, Standing other) {
+    return BY_WEIGHT.indexOf(other) > BY_WEIGHT.indexOf(one) ? other : one;
   }
 
   /// Never blocks.
@@ -110,6 +113,11 @@ public final class Standings {
     noteIfLost(call.device(), store.current(call.key().own()));
     noteIfLost(call.device(), call.key().with(Facet.CLAIM, Timestamp.ZERO));
     noteIfLost(call.device(), call.key().fence());
+    mustLackNothing(call);
+  }
+
+  /// The same by the gaps that are known. Never blocks.
+  static void mustLackNothing(ChangeCall call) {
     if (mayLack(call.object())) {
       throw new Refused(503, "The drive may still lack data that others have");
     }

@@ -35,7 +35,7 @@ import org.martlet.objectserver.store.StoredObject;
 /// their time.
 ///
 /// Whatever a peer says, the device drops nothing for which it is a primary by its own ring, and
-/// purges only tombstones. The exception is a coded record whose body is gone.
+/// purges only tombstones. The exceptions are a coded record whose body is gone, and a loss record.
 public final class ForgetHandler {
   private enum Reason {
     DROPPED,
@@ -132,7 +132,8 @@ public final class ForgetHandler {
         switch (reason) {
           case DROPPED -> primaries.isPrimary(policy, item.hash(), device);
           case PURGED, LAPSED -> isToStay(device, key);
-          case BODY_GONE, OUTVOTED -> orphan.filter(data -> !data.isCoded()).isPresent();
+          case BODY_GONE, OUTVOTED ->
+              orphan.filter(data -> !data.isCoded() && data.loss().isEmpty()).isPresent();
           case IF_BODY_GONE ->
               !orphans.contains(key) || primaries.isPrimary(policy, item.hash(), device);
         };

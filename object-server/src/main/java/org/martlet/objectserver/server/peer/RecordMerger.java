@@ -14,6 +14,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.FrameHead;
+import org.martlet.common.replication.Loss;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.common.replication.RecordClocks;
@@ -21,6 +22,7 @@ import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.server.object.ListingUpdates;
 import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -92,7 +94,8 @@ public final class RecordMerger {
   ///
   /// @param bodyBytes the size of the body that follows, [FrameHead#OMITTED] for none
   /// @param use what the record counts as at least when the device is nearly full
-  record Welcome(PeerRecord record, DueTargets due, long bodyBytes, SpaceUse use)
+  record Welcome(
+      PeerRecord record, DueTargets due, long bodyBytes, SpaceUse use, Precondition condition)
       implements Verdict {}
 
   /// Does not block.
@@ -110,7 +113,7 @@ public final class RecordMerger {
     } catch (IllegalArgumentException e) {
       return refused();
     }
-    if (!hasher.hash(decoded.record().path()).equals(head.hash()) || !isFitting(decoded, head)) {
+    if (!hasItsName(decoded.record()) || !isFitting(decoded, head)) {
       return refused();
     }
     if (to != Addressee.STAND_IN
@@ -124,6 +127,7 @@ public final class RecordMerger {
     boolean tell =
         head.name().facet() != Facet.CLAIM
             && (head.name().facet() != Facet.CHOICE || clocks.isLive())
+            && LossRecords.hasRow(decoded.record())
             && !LedgerMark.isLedger(decoded.record().path())
             && (head.listingDue() || clocks.deleted() || isYoung(clocks));
     DueTargets due = tell ? primaries.target(policy, head.hash(), device) : DueTargets.NONE;
@@ -135,7 +139,14 @@ public final class RecordMerger {
     SpaceUse use =
         Reserves.useOf(decoded.record().path())
             .orMore(isUrgent ? SpaceUse.METADATA : SpaceUse.DATA);
-    return new Welcome(decoded, due, bodyBytes, use);
+    return new Welcome(decoded, due, bodyBytes, use, condition(data, to));
+  }
+
+  private boolean hasItsName(ObjectRecord record) {
+    return record.path().equals(LossRecords.UNNAMED)
+        ? record.key().facet() == Facet.CHOICE
+            || record.state().data().loss().equals(Optional.of(Loss.NAME))
+        : hasher.hash(record.path()).equals(record.key().hash());
   }
 
   /// Comes between [#judge] and [#merge]; see [LateRecords#screen].
@@ -172,7 +183,9 @@ public final class RecordMerger {
 
   /// Whether a body is the one that a record describes.
   static boolean isBodyOf(Welcome welcome, NewBody body) {
-    return body.crc32c() == welcome.record().bodyCrc() && body.size() == welcome.bodyBytes();
+    boolean isLoss = welcome.record().record().state().data().loss().isPresent();
+    return (isLoss || body.crc32c() == welcome.record().bodyCrc())
+        && body.size() == welcome.bodyBytes();
   }
 
   /// Queues a record to be merged; blocks as [org.martlet.objectserver.store.DeviceStore#submit].
@@ -187,7 +200,8 @@ public final class RecordMerger {
             .data()
             .coded()
             .map(named -> NewBody.inFragments(named.size(), named.crc32c()));
-    Mutation.Apply merge = new Mutation.Apply(record, coded.or(() -> body), Precondition.NONE, due);
+    Mutation.Apply merge =
+        new Mutation.Apply(record, coded.or(() -> body), welcome.condition(), due);
     device.followFormat(Admission.formatNeeded(merge));
     return device
         .merged()
@@ -199,6 +213,18 @@ public final class RecordMerger {
                     .store()
                     .submit(merge, welcome.use())
                     .thenApply(outcome -> result(device, due, outcome)));
+  }
+
+  /// Only the replicator finds out whether the write of a loss record had a majority. So a read
+  /// repair gives it to no device that has missed this write.
+  private static Precondition condition(DataVersion pushed, Addressee to) {
+    return pushed.loss().isEmpty() || to != Addressee.VOTER
+        ? Precondition.NONE
+        : current ->
+            current
+                .filter(
+                    ours -> !pushed.timestamp().isAfter(ours.record().state().data().timestamp()))
+                .isPresent();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark stays until its update is delivered
@@ -213,8 +239,7 @@ public final class RecordMerger {
           with(Outcome.MERGED, Optional.of(superseded.current()));
       case MutationOutcome.BodyNeeded needed -> with(Outcome.BODY_NEEDED, needed.current());
       case MutationOutcome.Refusal refusal -> refused(refusal);
-      case MutationOutcome.PreconditionFailed failed ->
-          throw new IllegalStateException("a merge has no condition");
+      case MutationOutcome.PreconditionFailed failed -> new MergeResult(Outcome.BODY_MISSING, null);
       case MutationOutcome.NotFound missing ->
           throw new IllegalStateException("a merge found nothing");
       case MutationOutcome.Forgotten forgotten ->

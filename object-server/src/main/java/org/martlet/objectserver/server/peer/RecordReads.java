@@ -18,6 +18,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordList;
@@ -79,6 +80,12 @@ public final class RecordReads {
     Headers headers = PeerAnswers.binary();
     headers.set(
         BackendHeaders.PRIMARY, "" + primaries.isPrimary(policy, range.first().hash(), device));
+    ObjectKey first = ObjectKey.whole(policy, range.first());
+    if (!device.store().knowsAll(policy) || device.gaps().concern(first)) {
+      Standing.FILLING.write(headers);
+    } else if (primaries.isNewcomer(policy, first.hash(), device)) {
+      Standing.NEWCOMER.write(headers);
+    }
     if (deletedBefore.isPresent() && device.store().statistics(policy).tombstones() == 0) {
       // If a device has no deletions, a pass that reclaims tombstones must not scan all its
       // records.

@@ -6,11 +6,15 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.RecordName;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.recon.LossReport;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.RepairQueue;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
 
 /// `/<device>/replication/repairs`: reads the [RepairQueue], and adds to it.
 public final class RepairHandler {
@@ -49,5 +53,24 @@ public final class RepairHandler {
           }
           return CompletableFuture.completedFuture(Response.empty(202, new Headers()));
         });
+  }
+
+  /// `GET /<device>/replication/losses`.
+  static CompletableFuture<Response> losses(Device device) {
+    return device
+        .lane()
+        .call(() -> device.store().losses().first(LossReport.MAX_VERSIONS))
+        .thenApply(
+            first ->
+                Response.json(new LossReport(first.stream().map(RepairHandler::lost).toList())));
+  }
+
+  private static LossReport.Version lost(ObjectRecord record) {
+    ObjectKey key = record.key();
+    return new LossReport.Version(
+        key.policy(),
+        key.hash().toString(),
+        new VersionId(key.moment()).toString(),
+        record.path().equals(LossRecords.UNNAMED) ? "" : record.path().toString());
   }
 }

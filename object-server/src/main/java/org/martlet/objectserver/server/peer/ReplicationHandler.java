@@ -76,6 +76,7 @@ public final class ReplicationHandler {
     String asked = request.method() + " " + what;
     return switch (asked) {
       case "GET repairs" -> repairs.list(device, query);
+      case "GET losses" -> RepairHandler.losses(device);
       case "GET expiring" -> expiring.list(device, query);
       case "POST in-touch" ->
           passes.inTouch(

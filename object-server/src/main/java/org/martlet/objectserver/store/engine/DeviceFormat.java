@@ -49,6 +49,11 @@ final class DeviceFormat {
     return version() >= DeviceIdentity.SCALE_FORMAT;
   }
 
+  /// Whether a damaged version leaves a loss record.
+  boolean keepsLosses() {
+    return version() >= DeviceIdentity.SCALE_FORMAT;
+  }
+
   boolean keepsVersions() {
     return version() >= 2;
   }

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
@@ -112,7 +114,11 @@ final class DeviceOpening {
     ObjectIndex index = openIndex();
     Volumes volumes = new Volumes(directory);
     try {
-      Log log = findLog(index, volumes, !rebuild && index.load());
+      boolean isLoaded = !rebuild && index.load();
+      Log log = findLog(index, volumes, isLoaded);
+      if (isLoaded && !log.isIndexUsable() && recordLosses(index, log)) {
+        log = findLog(index, volumes, false);
+      }
       return recover(index, log, health);
     } catch (IOException | RuntimeException e) {
       index.close();
@@ -145,7 +151,9 @@ final class DeviceOpening {
     survey.volumes().forEach(volumes::add);
     Map<Integer, Long> ends = sealedEnds(survey.volumes());
     long cut = cutTail(volumes, survey.volumes(), index.position(), ends);
-    if (!isLoaded || (survey.unreadable().isEmpty() && !isAhead(index, volumes, ends))) {
+    if (!isLoaded
+        || (survey.unreadable().isEmpty()
+            && !isAhead(index, volumes, readableEnds(survey.volumes(), ends)))) {
       return new Log(volumes, survey.volumes(), ends, cut, isLoaded);
     }
     LOG.error(
@@ -157,6 +165,31 @@ final class DeviceOpening {
     volumes.knowOnly(all);
     sealedEnds(all).forEach(ends::putIfAbsent);
     return new Log(volumes, all, ends, cut, false);
+  }
+
+  /// An index on a fast drive that is ahead of the whole log may belong to a later state of a disk
+  /// that was restored on purpose.
+  ///
+  /// @return whether the log has a new volume
+  private boolean recordLosses(ObjectIndex index, Log log) throws IOException {
+    NavigableMap<Integer, Long> ends = readableEnds(log.opened(), log.ends());
+    LogPosition position = index.position();
+    boolean hasLostItsEnd =
+        ends.higherKey(position.volume()) == null
+            && position.offset() > ends.getOrDefault(position.volume(), 0L);
+    if (!format.keepsLosses()
+        || (hasLostItsEnd && Database.INDEX.place(disk, config.root()).isPresent())) {
+      return false;
+    }
+    giveUpVote();
+    int last = Math.max(position.volume(), ends.isEmpty() ? 0 : ends.lastKey());
+    int epoch = lastEpoch(position, log, Optional.empty());
+    long end =
+        last == position.volume()
+            ? Math.max(position.offset(), ends.getOrDefault(last, 0L))
+            : ends.getOrDefault(last, 0L);
+    return new LostRanges(index, ends)
+        .record(writer(log, epoch, new LogPosition(last, end, epoch)));
   }
 
   private Opened recover(ObjectIndex index, Log log, DeviceHealth health) throws IOException {
@@ -367,6 +400,16 @@ final class DeviceOpening {
       file.read(buffer, at);
       file.write(buffer.flip(), at);
     }
+  }
+
+  /// A file that was cut short ends before the end that its successor states.
+  private static NavigableMap<Integer, Long> readableEnds(
+      List<VolumeInfo> found, Map<Integer, Long> ends) {
+    NavigableMap<Integer, Long> readable = new TreeMap<>();
+    found.forEach(
+        one ->
+            readable.put(one.number(), Math.min(one.size(), ends.getOrDefault(one.number(), 0L))));
+    return readable;
   }
 
   /// Whether the index has anything that is not in the log.

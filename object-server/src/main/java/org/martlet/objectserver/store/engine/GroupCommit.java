@@ -25,6 +25,7 @@ import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.HeaderMap;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.MirroredChange;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -331,7 +332,9 @@ final class GroupCommit {
     }
     long due = mutation.due().mask() | (before == null ? 0 : before.due());
     Envelope envelope =
-        new Envelope(plan.record(), place(plan, before), bodyCrc(plan, current), due);
+        plan.record().state().data().loss().isPresent()
+            ? Successors.loss(plan.record(), due)
+            : new Envelope(plan.record(), place(plan, before), bodyCrc(plan, current), due);
     int oldest = before == null ? 0 : before.oldestVolume();
     long sequence = log.put(plan.kind(), envelope, GroupLog.Content.of(body), before, oldest);
     blobBytes += body instanceof StagedBlob blob ? blob.size() : 0;
@@ -350,7 +353,10 @@ final class GroupCommit {
   private void noteReplaced(ObjectRecord by, IndexEntry before, Timestamp data, Current current)
       throws IOException {
     ObjectKey key = by.key();
-    boolean endsWatched = before.isWatched() && !Forms.isRewriteOf(by.state().data(), data);
+    boolean repairs =
+        before.isLoss() && by.state().isLive() && by.state().data().timestamp().equals(data);
+    boolean endsWatched =
+        before.isWatched() && !repairs && !Forms.isRewriteOf(by.state().data(), data);
     if (!endsWatched && before.codedBody() == null) {
       return;
     }
@@ -439,21 +445,27 @@ final class GroupCommit {
       if (request.key().facet() == Facet.MIRROR) {
         mirrors.markGap(MirroredChange.queueOf(request.key()));
       }
-      // A damaged gap mark has just been replaced.
-      if (log.written(request.key()) == null) {
+      if (request.successor().isPresent()) {
+        succeed(entry, request.successor().get());
+      } else if (log.written(request.key()) == null) {
+        // Otherwise it is a gap mark, which has just been replaced.
         log.gone(RecordKind.QUARANTINE, request.key(), entry);
       }
       if (entry.body() instanceof BodyLocation.InBlob blob) {
         quarantined.add(blob.id());
       }
     }
-    answers.add(
-        () -> {
-          if (unchanged) {
-            parts.health().faults().quarantined();
-          }
-          request.answer().complete(unchanged);
-        });
+    answers.add(() -> request.answer().complete(unchanged));
+  }
+
+  private void succeed(IndexEntry damaged, Envelope by) throws IOException {
+    long due = LossRecords.hasRow(by.record()) ? damaged.due() : 0;
+    log.put(
+        RecordKind.RELOCATE,
+        new Envelope(by.record(), by.body(), by.bodyCrc(), due),
+        GroupLog.Content.NONE,
+        damaged,
+        damaged.oldestVolume());
   }
 
   private void sweep(Request.Sweep request) throws IOException {

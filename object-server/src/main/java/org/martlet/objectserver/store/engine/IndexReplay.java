@@ -2,9 +2,12 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
@@ -35,6 +38,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final VolumeScanner scanner;
   private final Summaries summaries;
   private final DamageListener listener;
+  private final Set<ObjectKey> survivors = new HashSet<>();
   private boolean hasTold;
   private @Nullable List<Long> released;
   private IndexChange change;
@@ -96,19 +100,41 @@ final class IndexReplay implements VolumeScanner.Visitor {
   @Override
   public void record(RecordHeader header, @Nullable Envelope envelope, RecordLocation at)
       throws IOException {
-    apply(header.key(), IndexEntry.of(header, envelope, at));
+    IndexEntry entry = IndexEntry.of(header, envelope, at);
+    if (entry.isLoss()
+        && header.kind() == LostRanges.KIND
+        && isLossOf(change.get(header.key()), entry)) {
+      survivors.add(header.key());
+    }
+    apply(header.key(), entry);
   }
 
   private void apply(ObjectKey key, IndexEntry entry) throws IOException {
     records++;
     IndexEntry before = change.get(key);
-    if (before == null || before.sequence() < entry.sequence()) {
+    if (before == null
+        || (!hasSurvived(key, before, entry) && before.sequence() < entry.sequence())) {
       change.set(key, before, entry);
     }
     position = new LogPosition(entry.record().volume(), entry.record().end(), position.epoch());
     if (change.size() >= BATCH) {
       commit();
     }
+  }
+
+  /// Whether a loss record yields to an earlier record of the same body: see [LostRanges].
+  private boolean hasSurvived(ObjectKey key, IndexEntry before, IndexEntry entry) {
+    return survivors.contains(key) && isLossOf(before, entry);
+  }
+
+  private static boolean isLossOf(@Nullable IndexEntry sound, IndexEntry loss) {
+    return loss.isLoss()
+        && loss.clocks() != null
+        && sound != null
+        && !sound.isLoss()
+        && sound.clocks() != null
+        && sound.clocks().data().equals(loss.clocks().data())
+        && !loss.clocks().loss().equals(Optional.of(Loss.BODY));
   }
 
   @Override

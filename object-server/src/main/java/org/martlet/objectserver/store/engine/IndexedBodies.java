@@ -56,7 +56,7 @@ record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
 
   private Fate fate(ObjectKey key, IndexEntry entry) throws DiskFault {
     if (entry.isPresent()) {
-      return Fate.HERE;
+      return entry.isLoss() ? Fate.LOST : Fate.HERE;
     }
     try {
       return switch (parts.records().readKind(key, entry.record())) {

@@ -60,6 +60,7 @@ import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.FaultCounts;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.LeafDigest;
+import org.martlet.objectserver.store.Losses;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NamedBodies;
@@ -109,7 +110,7 @@ public final class LogDeviceStore implements DeviceStore {
   private final StoreInspection inspection;
   private final Committer committer;
   private final Thread committerThread;
-  private volatile Consumer<ObjectKey> quarantineListener = key -> {};
+  private final DamagedRecords damaged;
   private volatile boolean closed;
 
   private record Named(
@@ -136,16 +137,17 @@ public final class LogDeviceStore implements DeviceStore {
     DeviceStoreConfig.Background background = config.background();
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
-    this.reads = new ObjectReads(parts, new BufferPool(), this::quarantine);
+    this.damaged = new DamagedRecords(parts, queue);
+    this.reads = new ObjectReads(parts, new BufferPool(), damaged);
     this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());
     this.compactor =
-        new Compactor("compact-" + name, parts, queue, flusher, this::quarantine, config, pacers);
+        new Compactor("compact-" + name, parts, queue, flusher, damaged, config, pacers);
     this.auditor =
         new Auditor(
             "audit-" + name,
             parts,
-            this::quarantine,
+            damaged,
             this::removeOrphans,
             environment.clock(),
             background.audit(),
@@ -159,7 +161,8 @@ public final class LogDeviceStore implements DeviceStore {
             environment.disk(),
             config.root().resolve(DeviceOpening.QUARANTINE),
             environment.clock(),
-            background.quarantine());
+            background.quarantine(),
+            () -> damaged.count() > 0);
     this.inspection =
         new StoreInspection(
             new StoreInspection.Device(
@@ -307,7 +310,7 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public void whenQuarantined(Consumer<ObjectKey> listener) {
-    quarantineListener = listener;
+    damaged.tell(listener);
   }
 
   @Override
@@ -416,21 +419,9 @@ public final class LogDeviceStore implements DeviceStore {
     return queue.depth();
   }
 
-  /// With its path, unless that is damaged, too: nothing else tells operators what was lost.
-  private String named(ObjectKey key, IndexEntry found) {
-    try {
-      return parts.records().readEnvelope(key, found.record()).record().path() + " (" + key + ")";
-    } catch (IOException e) {
-      return key.toString();
-    }
-  }
-
-  private void quarantine(ObjectKey key, IndexEntry found, IOException reason) {
-    LOG.error("{} is damaged and goes to quarantine", named(key, found), reason);
-    CompletableFuture<Boolean> answer = new CompletableFuture<>();
-    if (queue.add(new Request.Quarantine(key, found, answer)) == null && answer.join()) {
-      quarantineListener.accept(key);
-    }
+  @Override
+  public Losses losses() {
+    return damaged;
   }
 
   private int removeOrphans(List<Long> blobs) {
@@ -573,19 +564,8 @@ public final class LogDeviceStore implements DeviceStore {
     return query(index -> index.fragmentIndex().digests(policy, partPower, wanted, enough));
   }
 
-  private interface Query<T> {
-    T ask(ObjectIndex index) throws KeyValueFault;
-  }
-
-  private <T> T query(Query<T> query) throws StoreFault {
-    parts.health().checkReadable();
-    try {
-      return query.ask(parts.index());
-    } catch (KeyValueFault e) {
-      throw ObjectReads.indexFault(parts.health(), e);
-    } catch (IllegalStateException e) {
-      throw new StoreFault("the device is closed", e);
-    }
+  private <T> T query(IndexQuery<T> query) throws StoreFault {
+    return IndexQuery.run(parts, query);
   }
 
   @Override

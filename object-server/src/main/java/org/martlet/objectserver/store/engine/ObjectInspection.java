@@ -182,7 +182,9 @@ final class ObjectInspection {
           }
         }
         case BodyLocation.InBlob blob -> {
-          if (envelope != null) {
+          if (entry.isLoss()) {
+            checks.add(new Probe.Check("body", false, "it was found damaged, and is lost here"));
+          } else if (envelope != null) {
             checks.addAll(
                 probe.blob(blob.id(), clocks.size(), envelope.bodyCrc(), body -> found = body));
           }

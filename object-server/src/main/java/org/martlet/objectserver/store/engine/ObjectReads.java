@@ -189,7 +189,8 @@ final class ObjectReads {
           body.at().length() > BufferPool.LARGEST
               ? openLong(key, entry, body)
               : openInline(key, entry, body);
-      case BodyLocation.InBlob blob -> openBlob(key, entry, blob.id(), blobs);
+      case BodyLocation.InBlob blob ->
+          entry.isLoss() ? openBodiless(key, entry) : openBlob(key, entry, blob.id(), blobs);
       case BodyLocation.None none -> openBodiless(key, entry);
       case BodyLocation.InFragments fragments -> openBodiless(key, entry);
     };

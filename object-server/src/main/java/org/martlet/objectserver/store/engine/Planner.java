@@ -183,6 +183,7 @@ final class Planner {
       return answer(new MutationOutcome.BodyNeeded(current.optionalClocks()));
     }
     NewBody body = apply.body().orElse(null);
-    return new Plan.Write(kind(body), merged, body);
+    return new Plan.Write(
+        merged.state().data().loss().isPresent() ? RecordKind.POST : kind(body), merged, body);
   }
 }

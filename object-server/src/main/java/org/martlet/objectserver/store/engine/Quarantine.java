@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /// space.
 ///
 /// - Damaged files may be the last copies of something. So an operator has three days (a weekend)
-///   to save what is left of them, however large they are.
+///   to save what is left of them, however large they are. They all stay while the device has a
+///   loss record.
 /// - Only files with names that Martlet gives are counted and removed. No link is followed.
 /// - Data that an operator has put aside (`stale-…`, a whole device's data) is removed only by age.
 /// - Threads: one of its own does the work, as slowly as the device; [#report] never blocks.
@@ -40,6 +42,7 @@ final class Quarantine {
   private final Path directory;
   private final InstantSource clock;
   private final DeviceStoreConfig.Quarantine limits;
+  private final BooleanSupplier hasLosses;
   private final BackgroundLoop loop;
 
   /// The sizes of directories, which never change: there may be millions of files in them.
@@ -54,7 +57,9 @@ final class Quarantine {
       Disk disk,
       Path directory,
       InstantSource clock,
-      DeviceStoreConfig.Quarantine limits) {
+      DeviceStoreConfig.Quarantine limits,
+      BooleanSupplier hasLosses) {
+    this.hasLosses = hasLosses;
     this.disk = disk;
     this.directory = directory;
     this.clock = clock;
@@ -103,7 +108,10 @@ final class Quarantine {
     for (Item item : items) {
       boolean tooMuch =
           item.limited && bytes > limits.size().bytes() && item.since.isBefore(oldEnough);
-      if ((tooMuch || item.since.isBefore(tooOld)) && remove(directory.resolve(item.name))) {
+      boolean mayBeLast = FILE.matcher(item.name).matches() && hasLosses.getAsBoolean();
+      if (!mayBeLast
+          && (tooMuch || item.since.isBefore(tooOld))
+          && remove(directory.resolve(item.name))) {
         bytes -= item.limited ? item.bytes : 0;
       } else {
         left.add(item);

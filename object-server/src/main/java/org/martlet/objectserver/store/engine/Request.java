@@ -75,7 +75,13 @@ sealed interface Request {
   }
 
   /// The object is damaged, if it still is in the place where the damage was found.
-  record Quarantine(ObjectKey key, IndexEntry damaged, CompletableFuture<Boolean> answer)
+  ///
+  /// @param successor see [Successors]
+  record Quarantine(
+      ObjectKey key,
+      IndexEntry damaged,
+      Optional<Envelope> successor,
+      CompletableFuture<Boolean> answer)
       implements Request {
     @Override
     public long bytes() {

@@ -94,6 +94,7 @@ final class Checks {
               .isEqualTo(coded.get().fragmentCrc(object.key().variant()));
           assertThat(store.fragments(object.key().policy(), listed.name().body())).contains(listed);
         } else if (object.clocks().isLive()
+            && object.clocks().loss().isEmpty()
             && !Forms.isRewriteOf(open.object().record().state().data(), object.clocks().data())) {
           assertThat(Samples.etag(body)).isEqualTo(object.clocks().etag());
         }

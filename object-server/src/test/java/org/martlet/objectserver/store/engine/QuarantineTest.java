@@ -35,7 +35,8 @@ class QuarantineTest {
           DIRECTORY,
           () -> now,
           new DeviceStoreConfig.Quarantine(
-              Duration.ofDays(30), new ByteSize(1000), Duration.ofDays(1)));
+              Duration.ofDays(30), new ByteSize(1000), Duration.ofDays(1)),
+          () -> false);
 
   @BeforeEach
   void useTheClock() {

@@ -254,7 +254,8 @@ class StartCostTest {
     try (LogDeviceStore store = machine.open(CONFIG)) {
       assertThat(store.recovery().indexRebuilt()).isTrue();
       assertThat(store.knowsAll(0)).isFalse();
-      assertThat(Everything.of(store)).hasSize(25);
+      assertThat(Everything.of(store)).hasSize(30);
+      assertThat(store.losses().count()).isEqualTo(5);
       assertThat(machine.files(path -> path.toString().contains("quarantine/blob-"))).isNotEmpty();
       Checks.isConsistent(store);
     }

@@ -15,6 +15,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Reserves;
+import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.MergeResult;
@@ -62,7 +63,8 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
             RecordList.MAX_BYTES,
             answer -> {
               RecordPage page = page(range, limit, answer);
-              return new Listed(page, answer.isPrimary());
+              return new Listed(
+                  page, answer.isPrimary(), Standing.of(answer.headers()) == Standing.VOTER);
             });
   }
 

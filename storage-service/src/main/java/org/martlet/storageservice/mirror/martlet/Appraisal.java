@@ -23,7 +23,7 @@ record Appraisal(
           ? new Receipt(Receipt.Kind.NEEDS_BODY, "")
           : plan.receipt();
     }
-    ObjectHead current = records.look(Optional.empty());
+    ObjectHead current = records.lookForCopy(Optional.empty());
     boolean isSame =
         current.isLive() ? current.version().equals(version()) : offer.state().content().isEmpty();
     ObjectHead own = isSame ? current : look(version());
@@ -60,6 +60,6 @@ record Appraisal(
   }
 
   private ObjectHead look(VersionId version) throws InterruptedException {
-    return records.look(Optional.of(version));
+    return records.lookForCopy(Optional.of(version));
   }
 }

@@ -160,7 +160,10 @@ final class Reception {
     // A source whose chosen version is gone names its newest one, and may get a newer one later.
     if (!at.isAfter(known)
         && LockableVersion.isSameWrite(at, known)
-        && offer.state().place().isAfter(VersionState.placeOf(records.look(Optional.empty())))) {
+        && offer
+            .state()
+            .place()
+            .isAfter(VersionState.placeOf(records.lookForCopy(Optional.empty())))) {
       at = new Timestamp(known.ticks(), known.offset() + 1);
     }
     if (at.isAfter(known)) {
@@ -176,7 +179,7 @@ final class Reception {
     if (offer.hiddenBy().isEmpty()) {
       return;
     }
-    ObjectHead current = records.look(Optional.empty());
+    ObjectHead current = records.lookForCopy(Optional.empty());
     if ((current.isLive() || current.isMarker())
         && VersionState.placeOf(current).ticks() > offer.state().clock().ticks()) {
       return;
@@ -257,7 +260,7 @@ final class Reception {
     if (successor.toInstant().plus(RECENT).isAfter(clock.instant())) {
       return;
     }
-    ObjectHead current = records.look(Optional.empty());
+    ObjectHead current = records.lookForCopy(Optional.empty());
     if (current.isKnown()) {
       if (current.madeCurrent().isAfter(VersionState.placeOf(current))) {
         displace(current);
@@ -287,6 +290,6 @@ final class Reception {
   }
 
   private ObjectHead look(VersionId version) throws InterruptedException {
-    return records.look(Optional.of(version));
+    return records.lookForCopy(Optional.of(version));
   }
 }

@@ -1,0 +1,14 @@
+package org.martlet.common.recon;
+
+import java.util.List;
+
+/// The first loss records of a device. They have names of objects, so the request is signed.
+public record LossReport(List<Version> first) {
+  /// After the device's name.
+  public static final String PATH = "/replication/losses";
+
+  public static final int MAX_VERSIONS = 100;
+
+  /// @param path empty if the name is lost, too
+  public record Version(int policy, String hash, String id, String path) {}
+}

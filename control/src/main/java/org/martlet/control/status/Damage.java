@@ -1,0 +1,116 @@
+package org.martlet.control.status;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimap;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Lenient;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.common.recon.DevicesReport;
+import org.martlet.common.recon.LossReport;
+import org.martlet.common.ring.Ring;
+import org.martlet.common.ring.RingDevice;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.status.StorageNodes.Question;
+
+/// The loss records of a cluster's devices.
+///
+/// @param lost the names of versions that a majority of their primaries has lost; not of all, if a
+///     device has more than [LossReport#MAX_VERSIONS]
+/// @param unrepaired by `address device`, how many other loss records it has
+/// @param explained the devices, in the same form, on which all damage has left such records
+public record Damage(List<String> lost, Map<String, Long> unrepaired, Set<String> explained) {
+  public static final Damage NONE = new Damage(List.of(), Map.of(), Set.of());
+
+  private record Key(int policy, String hash, String id) {}
+
+  private record Holder(String device, String path) {}
+
+  static Damage of(Survey survey, StorageNodes nodes) {
+    Map<Question, String> asked = new HashMap<>();
+    Map<String, Long> unrepaired = new TreeMap<>();
+    Set<String> explained = new HashSet<>();
+    for (Ring ring : survey.objectRings().values()) {
+      for (RingDevice device : ring.devices()) {
+        String name = device.address() + " " + device.device();
+        survey
+            .deviceOf(device)
+            .map(DevicesReport.Device::stored)
+            .ifPresent(
+                store -> {
+                  if (store.quarantined() > 0
+                      && store.repairs().recorded() >= store.quarantined()) {
+                    explained.add(name);
+                  }
+                  if (store.repairs().losses() > 0) {
+                    unrepaired.put(name, store.repairs().losses());
+                    asked.put(
+                        new Question(
+                            new Endpoint(device.ip(), device.port()),
+                            "/" + device.device() + LossReport.PATH),
+                        name);
+                  }
+                });
+      }
+    }
+    Set<String> lost = new TreeSet<>();
+    holders(nodes, asked)
+        .asMap()
+        .forEach(
+            (version, holders) -> {
+              if (2 * holders.size() > replicas(survey, version.policy)) {
+                lost.add(inWords(version, holders));
+                holders.forEach(holder -> unrepaired.merge(holder.device, -1L, Long::sum));
+              }
+            });
+    unrepaired.values().removeIf(count -> count <= 0);
+    return new Damage(List.copyOf(lost), unrepaired, explained);
+  }
+
+  private static Multimap<Key, Holder> holders(StorageNodes nodes, Map<Question, String> asked) {
+    Multimap<Key, Holder> holders = HashMultimap.create();
+    nodes
+        .ask(
+            "GET",
+            asked.keySet().stream(),
+            (question, json) -> Lenient.read(json, LossReport.class))
+        .forEach(
+            (question, reply) ->
+                Stream.ofNullable(reply.message())
+                    .flatMap(report -> report.first().stream())
+                    .forEach(
+                        one ->
+                            holders.put(
+                                new Key(one.policy(), one.hash(), one.id()),
+                                new Holder(asked.getOrDefault(question, ""), one.path()))));
+    return holders;
+  }
+
+  private static double replicas(Survey survey, int policy) {
+    return survey.objectRings().entrySet().stream()
+        .filter(ring -> ring.getKey().index() == policy)
+        .mapToDouble(ring -> ring.getValue().replicaCount())
+        .sum();
+  }
+
+  private static String inWords(Key version, Collection<Holder> holders) {
+    String name =
+        holders.stream()
+            .map(Holder::path)
+            .filter(path -> !path.isEmpty())
+            .findAny()
+            .map(Sheet::shown)
+            .orElse("an object whose name has the hash " + version.hash);
+    return version.id.equals(VersionId.NULL.toString())
+        ? name
+        : name + " (version " + version.id + ")";
+  }
+}

@@ -1,0 +1,106 @@
+package org.martlet.objectserver.store.engine;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.replication.Loss;
+import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.Losses;
+import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.volume.Envelope;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Has the committer replace the records that reads, scrubbing and compaction find damaged.
+///
+/// - Threads: any platform thread except the committer's; blocks.
+final class DamagedRecords implements ObjectReads.Damage, Losses {
+  private static final Logger LOG = LoggerFactory.getLogger(DamagedRecords.class);
+
+  private final DeviceParts parts;
+  private final CommitQueue queue;
+  private final AtomicLong recorded = new AtomicLong();
+  private volatile Consumer<ObjectKey> listener = key -> {};
+
+  DamagedRecords(DeviceParts parts, CommitQueue queue) {
+    this.parts = parts;
+    this.queue = queue;
+  }
+
+  void tell(Consumer<ObjectKey> ofQuarantined) {
+    listener = ofQuarantined;
+  }
+
+  @Override
+  public void report(ObjectKey key, IndexEntry found, IOException reason) {
+    Optional<Envelope> sound = envelope(key, found);
+    LOG.error(
+        "{} is damaged and goes to quarantine",
+        sound.map(one -> one.record().path() + " (" + key + ")").orElseGet(key::toString),
+        reason);
+    Optional<Envelope> successor =
+        (sound.isPresent()
+                ? Successors.of(sound.get())
+                : Successors.of(key, found, Optional.empty()))
+            .filter(any -> parts.format().keepsLosses());
+    if (replace(key, found, successor)) {
+      successor.ifPresent(any -> recorded.incrementAndGet());
+      parts.health().faults().quarantined();
+      listener.accept(key);
+    }
+  }
+
+  private Optional<Envelope> envelope(ObjectKey key, IndexEntry entry) {
+    try {
+      return Optional.of(parts.records().readEnvelope(key, entry.record()));
+    } catch (IOException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean replace(ObjectKey key, IndexEntry found, Optional<Envelope> successor) {
+    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+    return queue.add(new Request.Quarantine(key, found, successor, answer)) == null
+        && answer.join();
+  }
+
+  @Override
+  public void name(ObjectKey key, ObjectPath path) throws StoreFault {
+    IndexEntry entry =
+        IndexQuery.run(parts, index -> Optional.ofNullable(index.get(key))).orElse(null);
+    if (entry != null
+        && entry.clocks() != null
+        && entry.clocks().loss().equals(Optional.of(Loss.NAME))) {
+      Optional<Envelope> successor = Successors.of(key, entry, Optional.of(path));
+      if (replace(key, entry, successor) && successor.isEmpty()) {
+        LOG.error("{} is damaged and goes to quarantine", path);
+        recorded.decrementAndGet();
+        listener.accept(key);
+      }
+    }
+  }
+
+  @Override
+  public long count() {
+    return parts.index().losses().count();
+  }
+
+  @Override
+  public long recorded() {
+    return recorded.get();
+  }
+
+  @Override
+  public List<ObjectRecord> first(int limit) throws StoreFault {
+    return IndexQuery.run(parts, index -> index.losses().first(limit)).stream()
+        .flatMap(one -> envelope(one.key(), one.entry()).stream())
+        .map(Envelope::record)
+        .toList();
+  }
+}

@@ -1,0 +1,123 @@
+package org.martlet.objectserver.store.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.disk.CrashChoice;
+import org.martlet.common.disk.DiskFile;
+import org.martlet.common.model.Timestamp;
+import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.store.DueTargets;
+import org.martlet.objectserver.store.Mutation;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.Precondition;
+import org.martlet.objectserver.volume.VolumeInfo;
+
+/// What takes the place of damaged records on one device.
+class LossRecordTest {
+  private static final byte[] OLD = Samples.body(1, 100);
+  private static final byte[] NEW = Samples.body(2, 100);
+  private static final ObjectKey KEY = Samples.key(1);
+
+  private final Machine machine = Machine.ofNewestFormat();
+
+  /// Each state lies in a volume of its own.
+  @BeforeEach
+  void overwrite() throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(1, 100, OLD)).join();
+    }
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(1, 200, NEW)).join();
+    }
+  }
+
+  private static DataVersion loss(LogDeviceStore store) throws IOException {
+    try (OpenObject object = store.open(KEY).orElseThrow()) {
+      DataVersion data = object.object().record().state().data();
+      assertThat(data.timestamp()).isEqualTo(Timestamp.ofTicks(200));
+      assertThat(data.size()).isZero();
+      assertThat(object.crc32c()).isEqualTo(0xffffffff);
+      assertThat(store.losses().count()).isOne();
+      return data;
+    }
+  }
+
+  private static void push(LogDeviceStore store, long ticks, byte[] body) {
+    store
+        .submit(
+            new Mutation.Apply(
+                Samples.record(1, ticks, body),
+                Optional.of(Samples.inline(body)),
+                Precondition.NONE,
+                DueTargets.NONE))
+        .join();
+  }
+
+  @Test
+  void whicheverByteRotsOnlyASoundReplicaReplacesTheLoss() throws IOException {
+    Path volume = machine.volumes().getLast();
+    Set<String> forms = new HashSet<>();
+    for (long at = VolumeInfo.FIRST_RECORD;
+        at < machine.disk.contents().get(volume).length;
+        at += 7) {
+      Machine rotten = machine.asAfter(CrashChoice.keepEverything());
+      rotten.flip(volume, at);
+      try (LogDeviceStore store = rotten.open()) {
+        store.audit();
+        push(store, 100, OLD);
+        store.compact();
+      }
+      try (LogDeviceStore store = rotten.withoutIndex().open()) {
+        forms.add(loss(store).etag().low() + " " + loss(store).headers().get("X-Backend-Lost"));
+        store.audit();
+        assertThat(store.auditReport().alarms()).isEmpty();
+        assertThat(store.inspect(KEY).isSound()).isFalse();
+
+        push(store, 200, NEW);
+
+        assertThat(store.read(KEY).orElseThrow().record()).isEqualTo(Samples.record(1, 200, NEW));
+        assertThat(store.losses().count()).isZero();
+        Checks.isConsistent(store);
+      }
+    }
+    assertThat(forms)
+        .containsOnly("2 unknown", "4 100 " + Samples.record(1, 200, NEW).state().data().etag());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1030, 1100})
+  void noPowerCutDuringTheStartForgetsWhatAShortVolumeHad(int length) throws IOException {
+    try (DiskFile file = machine.disk.openForWrite(machine.volumes().getLast())) {
+      file.truncate(length);
+      file.force(true);
+    }
+    List<CrashState> states = new CopyOnWriteArrayList<>();
+    machine.power.beforeEachCall(() -> states.addAll(CrashState.of(machine, "start", List.of())));
+    try (LogDeviceStore store = machine.open()) {
+      machine.power.beforeEachCall(() -> {});
+      assertThat(store.losses().first(1).getFirst().path()).hasToString("/.lost/name/unknown");
+      store.losses().name(KEY, Samples.record(1, 200, NEW).path());
+      assertThat(loss(store).etag()).isEqualTo(new Etag(0, 3));
+    }
+
+    assertThat(states).isNotEmpty();
+    for (CrashState state : states) {
+      try (LogDeviceStore store = state.boot(7).open()) {
+        assertThat(loss(store).etag()).isEqualTo(new Etag(0, 2));
+      }
+    }
+  }
+}
