@@ -35,16 +35,12 @@ record Salvaging(Stage stage) {
       for (JsonNode line : report) {
         if (line.path("object").asString("").startsWith(prefix)) {
           String key = line.path("object").asString().substring(prefix.length());
-          Violation.unless(line.has("file"), PROMISE, line);
-          written.add(key + " " + Sha256.hex(Files.readAllBytes(salvaged.fileOf(line))));
+          byte[] content = content(salvaged, line);
+          written.add(key + " " + Sha256.hex(content));
           if (line.path("current").asBoolean()) {
             current.add(key);
             Violation.unless(
-                Arrays.equals(
-                    get("/" + bucket + "/" + key).body(),
-                    Files.readAllBytes(salvaged.fileOf(line))),
-                PROMISE,
-                line);
+                Arrays.equals(get("/" + bucket + "/" + key).body(), content), PROMISE, line);
           }
         }
       }
@@ -56,6 +52,16 @@ record Salvaging(Stage stage) {
           bucket,
           current);
     }
+  }
+
+  /// Clients get the target of a symlink.
+  private static byte[] content(Salvaged salvaged, JsonNode line) throws IOException {
+    Path file =
+        line.has("symlink")
+            ? salvaged.directory().resolve("objects" + line.path("symlink").asString())
+            : salvaged.fileOf(line);
+    Violation.unless(Files.isRegularFile(file), PROMISE, line);
+    return Files.readAllBytes(file);
   }
 
   private Multiset<String> served(String bucket) {
