@@ -1,11 +1,13 @@
 package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.martlet.common.disk.DiskFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.index.IndexEntry;
@@ -14,6 +16,7 @@ import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Losses;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.Envelope;
+import org.martlet.objectserver.volume.MalformedRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +42,14 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
 
   @Override
   public void report(ObjectKey key, IndexEntry found, IOException reason) {
-    Optional<Envelope> sound = envelope(key, found);
+    Optional<Envelope> sound;
+    try {
+      sound = envelope(key, found);
+    } catch (DiskFault e) {
+      // Its name and its locks may be sound. The next read finds the damage again.
+      LOG.error("{} is damaged, but its record cannot be read now", key, e);
+      return;
+    }
     LOG.error(
         "{} is damaged and goes to quarantine",
         sound.map(one -> one.record().path() + " (" + key + ")").orElseGet(key::toString),
@@ -56,10 +66,10 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
     }
   }
 
-  private Optional<Envelope> envelope(ObjectKey key, IndexEntry entry) {
+  private Optional<Envelope> envelope(ObjectKey key, IndexEntry entry) throws DiskFault {
     try {
       return Optional.of(parts.records().readEnvelope(key, entry.record()));
-    } catch (IOException damaged) {
+    } catch (MalformedRecord damaged) {
       return Optional.empty();
     }
   }
@@ -98,9 +108,14 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
 
   @Override
   public List<ObjectRecord> first(int limit) throws StoreFault {
-    return IndexQuery.run(parts, index -> index.losses().first(limit)).stream()
-        .flatMap(one -> envelope(one.key(), one.entry()).stream())
-        .map(Envelope::record)
-        .toList();
+    List<ObjectRecord> records = new ArrayList<>();
+    for (var one : IndexQuery.run(parts, index -> index.losses().first(limit))) {
+      try {
+        envelope(one.key(), one.entry()).map(Envelope::record).ifPresent(records::add);
+      } catch (DiskFault e) {
+        throw ObjectReads.readFault(e);
+      }
+    }
+    return records;
   }
 }

@@ -1,6 +1,7 @@
 package org.martlet.objectserver.store.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.ObjectKey;
@@ -23,6 +27,7 @@ import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.Precondition;
+import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.VolumeInfo;
 
 /// What takes the place of damaged records on one device.
@@ -118,6 +123,23 @@ class LossRecordTest {
       try (LogDeviceStore store = state.boot(7).open()) {
         assertThat(loss(store).etag()).isEqualTo(new Etag(0, 2));
       }
+    }
+  }
+
+  @Test
+  void aPassingReadErrorDoesNotCostTheAttributes() throws IOException {
+    Path volume = machine.volumes().getLast();
+    machine.flip(volume, machine.disk.contents().get(volume).length - 50);
+    try (LogDeviceStore store = machine.open()) {
+      machine
+          .faults
+          .inject(DiskOperation.READ, volume::equals, FaultyDisk.Fault.IO_ERROR)
+          .atCall(2);
+
+      assertThatThrownBy(() -> store.open(KEY)).isInstanceOf(StoreFault.Damaged.class);
+      store.audit();
+
+      assertThat(loss(store).loss()).contains(Loss.BODY);
     }
   }
 }
