@@ -1,4 +1,5 @@
 package org.martlet.objectserver.store.engine;
+import org.martlet.common.replication.Loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -112,7 +113,7 @@ class HardDiskTest {
         assertThatThrownBy(() -> open.read(0, ByteBuffer.allocate(10)))
             .isInstanceOf(StoreFault.Damaged.class);
       }
-      assertThat(store.openBody(Samples.key(1))).isEmpty();
+      assertThat(store.lookup(Samples.key(1)).orElseThrow().clocks().loss()).contains(Loss.BODY);
     }
   }
 
