@@ -1,6 +1,7 @@
 package org.martlet.launcher.store.steps;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.martlet.launcher.store.model.Attempt;
@@ -68,7 +69,12 @@ record Copies(Stage stage) {
     Requests.Change change = reading(step, from, to).refusedBy(400, 404);
     boolean isTaken = !to.mayBeAbsent();
     change.onlyIf(!isTaken, Answer::isSuccess, "a rename overwrites nothing").leftOpenBy(409);
-    List<Version> sources = from.mayShow();
+    // Equal candidates count once, or they would multiply with each rename of unknown outcome.
+    Set<List<?>> known = new HashSet<>();
+    List<Version> sources =
+        from.mayShow().stream()
+            .filter(one -> known.add(List.of(one.content, one.traits())))
+            .toList();
     List<Version> renamed = new ArrayList<>();
     for (Version source : sources) {
       Version.Traits kept = source.traits();
