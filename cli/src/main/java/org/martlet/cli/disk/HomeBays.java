@@ -132,7 +132,7 @@ public record HomeBays(Home home) implements Bays {
   public String forget(Bay bay) throws IOException {
     home.change(machine -> machine.withoutDisk(bay.name()));
     try {
-      HomeCopies.remove(bay.directory());
+      HomeCopies.remove(home, bay.directory());
       return "You can unmount " + bay.directory() + ".";
     } catch (IOException e) {
       return "You can unmount %s. It may still hold the cluster's secrets, in %s: %s"

@@ -115,10 +115,19 @@ public final class HomeCopies {
   }
 
   /// Removes the copy from a disk, if it has one.
-  public static void remove(Path disk) throws IOException {
+  ///
+  /// @throws IOException also if it has master keys that the home lacks; nothing is removed then
+  public static void remove(Home home, Path disk) throws IOException {
     Home copy = on(disk);
     if (!isCopy(copy)) {
       return;
+    }
+    for (Path file : copy.contents()) {
+      if (file.startsWith(copy.keys()) && !KeyCopy.isContinued(file, home.keyFile())) {
+        throw new IOException(
+            "%s has a master key that %s lacks, and may be its last copy: move it away first"
+                .formatted(file, home.keyFile()));
+      }
     }
     Files.deleteIfExists(copy.machineFile());
     for (Path file : files(copy)) {

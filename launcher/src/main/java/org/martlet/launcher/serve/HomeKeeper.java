@@ -64,7 +64,7 @@ final class HomeKeeper implements AutoCloseable {
     if (needed) {
       HomeCopies.update(home, disk.path());
     } else {
-      HomeCopies.remove(disk.path());
+      HomeCopies.remove(home, disk.path());
     }
   }
 

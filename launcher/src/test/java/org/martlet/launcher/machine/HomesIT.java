@@ -127,7 +127,7 @@ class HomesIT {
     assertThat(homes.of(disks).root()).isEqualTo(home.root());
     assertThat(home.machine()).isEqualTo(machine);
 
-    HomeCopies.remove(first);
+    HomeCopies.remove(home, first);
     assertThat(HomeCopies.on(first).root()).doesNotExist();
   }
 
@@ -329,5 +329,20 @@ class HomesIT {
     assertThat(HomeCopies.on(second).keys().toFile().listFiles())
         .extracting(file -> Files.readString(file.toPath()))
         .containsExactly(rest);
+  }
+
+  @Test
+  void theLastCopyOfAKeyOutlastsAnOlderKeyFileAndTheRemovalOfItsDisk() throws IOException {
+    Home home = found();
+    String older = Files.readString(home.keyFile());
+    KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
+    String newer = Files.readString(start(home).keyFile());
+    Files.writeString(home.keyFile(), older);
+    start(home);
+
+    assertThatThrownBy(() -> HomeCopies.remove(home, second)).hasMessageContaining("last copy");
+    assertThat(HomeCopies.on(second).keys().toFile().listFiles())
+        .extracting(file -> Files.readString(file.toPath()))
+        .containsExactlyInAnyOrder(older, newer);
   }
 }
