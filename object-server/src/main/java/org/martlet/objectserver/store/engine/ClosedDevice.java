@@ -12,6 +12,7 @@ import org.martlet.common.disk.DiskLock;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.StoreEnvironment;
+import org.slf4j.LoggerFactory;
 
 /// What is done to a device before a server opens it.
 public final class ClosedDevice {
@@ -45,6 +46,11 @@ public final class ClosedDevice {
   public static RecoveryReport rebuildIndex(DeviceStoreConfig config, StoreEnvironment environment)
       throws IOException {
     DeviceIdentity.read(environment.disk(), config.root(), environment.clusterId());
+    Optional<RecoveryReport> rebuilt =
+        openAsUsual(config, environment).filter(RecoveryReport::indexRebuilt);
+    if (rebuilt.isPresent()) {
+      return rebuilt.get();
+    }
     DiskLock lock = lock(config, environment);
     try {
       new DamagedIndexMark(environment.disk(), config.root()).setOnRequest();
@@ -53,6 +59,17 @@ public final class ClosedDevice {
     }
     try (LogDeviceStore store = LogDeviceStore.open(config, environment)) {
       return store.recovery();
+    }
+  }
+
+  /// Only the old index knows what a missing volume had. An opening writes that into the log.
+  private static Optional<RecoveryReport> openAsUsual(
+      DeviceStoreConfig config, StoreEnvironment environment) {
+    try (LogDeviceStore store = LogDeviceStore.open(config, environment)) {
+      return Optional.of(store.recovery());
+    } catch (IOException e) {
+      LoggerFactory.getLogger(ClosedDevice.class).debug("the old index cannot be used", e);
+      return Optional.empty();
     }
   }
 

@@ -142,4 +142,13 @@ class LossRecordTest {
       assertThat(loss(store).loss()).contains(Loss.BODY);
     }
   }
+
+  @Test
+  void theCommandThatRebuildsTheIndexAsksTheOldOneFirst() throws IOException {
+    machine.disk.delete(machine.volumes().getLast());
+    ClosedDevice.rebuildIndex(Machine.config(), machine.environment(Machine.CLUSTER));
+    try (LogDeviceStore store = machine.open()) {
+      assertThat(loss(store).etag()).isEqualTo(new Etag(0, 2));
+    }
+  }
 }
