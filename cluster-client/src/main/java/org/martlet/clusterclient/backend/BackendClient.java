@@ -204,7 +204,7 @@ public final class BackendClient {
   /// For blocking requests of the kind that replicas send to each other, at any rate.
   ///
   /// @param patience for the head of each answer
-  DeviceCalls calls(BackendNode node, Duration patience) {
+  public DeviceCalls calls(BackendNode node, Duration patience) {
     Timeouts limits = new Timeouts(timeouts.connect(), patience, timeouts.idle());
     Budget unlimited = new Budget(0, 0, () -> 1, InstantSource.system(), Thread::sleep);
     return new DeviceCalls(

@@ -26,7 +26,7 @@ public record Placement(
     List<RingDevice> primaries,
     List<Ring> previous,
     ObjectHash hash) {
-  static Placement of(RingHolder holder, ObjectHash hash) {
+  public static Placement of(RingHolder holder, ObjectHash hash) {
     Ring ring = holder.current();
     PartitionId partition = ring.partition(hash);
     return new Placement(ring, partition, ring.primaries(partition), holder.previous(), hash);

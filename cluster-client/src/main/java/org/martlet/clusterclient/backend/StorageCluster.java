@@ -354,6 +354,10 @@ public final class StorageCluster {
     return new FragmentDevices(client, ring, hasher.hash(object), policy, transactionId);
   }
 
+  public ClusterRings rings() {
+    return rings;
+  }
+
   public MirrorBacklogs mirrorBacklogs() {
     return new MirrorBacklogs(rings, client);
   }

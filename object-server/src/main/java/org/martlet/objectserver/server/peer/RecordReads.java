@@ -15,6 +15,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
@@ -142,6 +143,20 @@ public final class RecordReads {
     page.next().ifPresent(next -> headers.set(BackendHeaders.NEXT_TOMBSTONE, next));
     return PeerAnswers.of(
         headers, RecordList.encode(page.tombstones().stream().map(PeerClocks::entry).toList()));
+  }
+
+  CompletableFuture<Response> lookUp(Device device, int policy, Body body, boolean withHeads) {
+    RecordLookups lookups = new RecordLookups(device.store(), policy);
+    return bodies.read(
+        device,
+        body,
+        NameList.MAX_BYTES,
+        bytes -> {
+          List<RecordName> names = NameList.decode(bytes);
+          return device
+              .lane()
+              .call(() -> withHeads ? lookups.heads(names) : lookups.entries(names));
+        });
   }
 
   /// Whole records, one frame behind the other.
