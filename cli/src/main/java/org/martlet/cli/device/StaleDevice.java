@@ -29,6 +29,9 @@ final class StaleDevice {
           "index.damaged",
           "listings",
           "listings.corrupt",
+          Database.SETTINGS,
+          Database.LOST_SETTINGS,
+          Database.FORMER_PLACE,
           Database.INDEX.placeName(),
           Database.LISTINGS.placeName());
 

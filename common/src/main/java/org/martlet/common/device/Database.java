@@ -22,6 +22,15 @@ public enum Database {
   /// Its stamps move with it, so an old image of a fast drive is noticed.
   LISTINGS("listings", List.of("container.stamps-0", "container.stamps-1"));
 
+  /// The file on a device that names the base of listings that were given up.
+  public static final String FORMER_PLACE = "listings.former-place";
+
+  /// The file on a device with a copy of its listings' settings.
+  public static final String SETTINGS = "settings.log";
+
+  /// That file from before the listings were lost. It exists until they are rebuilt.
+  public static final String LOST_SETTINGS = "settings.lost";
+
   private static final int MAX_PATH_BYTES = 4096;
 
   private final String directoryName;
@@ -53,7 +62,19 @@ public enum Database {
   ///
   /// @throws DeviceRefused if the file that says so is damaged
   public Optional<Path> place(Disk disk, Path device) throws IOException {
-    Path file = device.resolve(placeName());
+    return baseIn(disk, device.resolve(placeName()));
+  }
+
+  /// The base of listings that were given up, while the device may still need their settings.
+  public static Optional<Path> formerListings(Disk disk, Path device) throws IOException {
+    try {
+      return LISTINGS.baseIn(disk, device.resolve(FORMER_PLACE));
+    } catch (DeviceRefused damaged) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Path> baseIn(Disk disk, Path file) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_PATH_BYTES);
     try (DiskFile open = disk.openForRead(file)) {
       open.read(bytes, 0);
@@ -138,6 +159,9 @@ public enum Database {
   public void giveUp(Disk disk, Path device) throws IOException {
     if (disk.exists(device.resolve(placeName()))) {
       removeFrom(disk, device);
+      if (this == LISTINGS) {
+        disk.rename(device.resolve(placeName()), device.resolve(FORMER_PLACE));
+      }
       setBase(disk, device, device);
     }
   }

@@ -20,6 +20,11 @@ public interface DeviceHost {
   /// Why a device that was opened will not serve any more.
   Optional<String> failure(String name);
 
+  /// Whether the next opening mends its [#failure]; never blocks.
+  default boolean needsReopening(String name) {
+    return false;
+  }
+
   /// A number that grows after an open device has stored a change, and stays while it is idle.
   long changes(String name);
 

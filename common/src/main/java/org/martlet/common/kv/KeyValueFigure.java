@@ -9,5 +9,7 @@ public enum KeyValueFigure {
   /// Bytes of writes that are not in tables yet.
   BUFFERED_BYTES,
   /// How many bytes compaction still has to process.
-  COMPACTION_DEBT_BYTES
+  COMPACTION_DEBT_BYTES,
+  /// Grows with each write. After an opening, it is less only if writes were lost.
+  SEQUENCE
 }

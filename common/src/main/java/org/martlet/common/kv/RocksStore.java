@@ -191,18 +191,18 @@ final class RocksStore implements KeyValueStore {
 
   @Override
   public long figure(KeyValueFigure figure) throws KeyValueFault {
-    String property =
-        switch (figure) {
-          case KEYS -> "rocksdb.estimate-num-keys";
-          case TABLE_BYTES -> "rocksdb.live-sst-files-size";
-          case BUFFERED_BYTES -> "rocksdb.cur-size-all-mem-tables";
-          case COMPACTION_DEBT_BYTES -> "rocksdb.estimate-pending-compaction-bytes";
-        };
     gate.enter();
     try {
-      return db.getAggregatedLongProperty(property);
+      return switch (figure) {
+        case KEYS -> db.getAggregatedLongProperty("rocksdb.estimate-num-keys");
+        case TABLE_BYTES -> db.getAggregatedLongProperty("rocksdb.live-sst-files-size");
+        case BUFFERED_BYTES -> db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+        case COMPACTION_DEBT_BYTES ->
+            db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes");
+        case SEQUENCE -> db.getLatestSequenceNumber();
+      };
     } catch (RocksDBException e) {
-      throw RocksFaults.of(property, e);
+      throw RocksFaults.of(figure.name(), e);
     } finally {
       gate.exit();
     }

@@ -9,10 +9,10 @@ import org.martlet.common.http.HttpFault;
 /// A body that takes each chunk from a budget before it passes it on.
 ///
 /// - Threads: waits on virtual threads of its own.
-final class PacedBody extends ForwardingBody {
+public final class PacedBody extends ForwardingBody {
   private final Budget budget;
 
-  PacedBody(Body source, Budget budget) {
+  public PacedBody(Body source, Budget budget) {
     super(source);
     this.budget = budget;
   }

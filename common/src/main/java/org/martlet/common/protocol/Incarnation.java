@@ -13,6 +13,9 @@ import org.martlet.common.model.Timestamp;
 /// @param at when it was created
 /// @param policy the storage policy's index
 public record Incarnation(Timestamp after, Timestamp at, int policy) {
+  /// No proxy gives a creation this offset.
+  private static final long CLOSED = Long.MAX_VALUE;
+
   private static final Comparator<Incarnation> ORDER =
       Comparator.comparing(Incarnation::after)
           .thenComparing(Incarnation::at, Comparator.reverseOrder())
@@ -21,5 +24,20 @@ public record Incarnation(Timestamp after, Timestamp at, int policy) {
   /// The life that counts if both are known; commutative, associative, idempotent.
   public static Incarnation merge(Incarnation a, Incarnation b) {
     return ORDER.compare(a, b) >= 0 ? a : b;
+  }
+
+  /// The same life of a container whose settings are lost. It loses against any replica that has
+  /// them, and wins against a client's later creation.
+  public Incarnation closed() {
+    return new Incarnation(after, new Timestamp(at.ticks(), CLOSED), policy);
+  }
+
+  public boolean isClosed() {
+    return at.offset() == CLOSED;
+  }
+
+  /// Wins against [#closed].
+  public Incarnation reopened() {
+    return new Incarnation(after, Timestamp.ofTicks(at.ticks()), policy);
   }
 }

@@ -31,6 +31,7 @@ public record DevicesReport(List<Device> devices) {
   /// @param lastState of a device that does not answer
   /// @param waiting requests that wait for one of its threads
   /// @param movedAside corrupt databases of listings
+  /// @param closed containers whose settings are lost; absent means none
   /// @param store of an open device of objects
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Device(
@@ -41,7 +42,11 @@ public record DevicesReport(List<Device> devices) {
       @Nullable String lastState,
       @Nullable Long waiting,
       @Nullable Long movedAside,
+      @Nullable Long closed,
       @JsonUnwrapped @Nullable Store store) {
+    /// The state of listings that were lost, and are not rebuilt yet.
+    public static final String REBUILDING = "rebuilding";
+
     private static final Set<String> SERVING = Set.of("online", "low_space", "full");
     private static final Store NO_STORE = Lenient.nothing(Store.class);
 

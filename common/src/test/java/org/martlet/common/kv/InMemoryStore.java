@@ -220,7 +220,7 @@ final class InMemoryStore implements KeyValueStore {
       case TABLE_BYTES -> bytes(flushed);
       case BUFFERED_BYTES ->
           sinceFlush.stream().mapToLong(written -> written.batch().sizeBytes()).sum();
-      case COMPACTION_DEBT_BYTES -> 0;
+      case COMPACTION_DEBT_BYTES, SEQUENCE -> 0;
     };
   }
 

@@ -36,7 +36,9 @@ final class ReconMessagesTest {
     Golden.roundTrip("full-compaction", FullCompaction.class);
     List<DevicesReport.Device> listings =
         Stream.of("d1", "d2", "d3")
-            .map(name -> new DevicesReport.Device(name, "online", null, false, null, 0L, 0L, null))
+            .map(
+                name ->
+                    new DevicesReport.Device(name, "online", null, false, null, 0L, 0L, null, null))
             .toList();
     assertThat(Json.text(new DevicesReport(listings)))
         .isEqualTo(Golden.text("recon-listing-devices"));

@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.FinalDeletion;
 import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.RowVerdict;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.ListingInfo;
 import org.martlet.containerserver.listing.row.MetadataLimits;
@@ -83,6 +85,41 @@ public final class Containers {
         .filter(i -> found.get(i) != null)
         .mapToObj(rows::get)
         .toList();
+  }
+
+  /// @param row empty to ask about the container alone
+  public RowVerdict judge(ListingId id, Optional<ListingRow> row) throws ListingFault {
+    ListingState state = store.state(id);
+    @Nullable ListingInfo info = state.info();
+    if (info == null) {
+      return RowVerdict.NO_CONTAINER;
+    }
+    if (!state.exists() && (row.isEmpty() || FinalDeletion.is(info.deleted()))) {
+      return RowVerdict.DELETED_CONTAINER;
+    }
+    if (row.isEmpty()) {
+      return info.incarnation().isClosed() ? RowVerdict.CLOSED_CONTAINER : RowVerdict.LISTED;
+    }
+    if (store.read(from -> covers(from, id, row.get()))) {
+      return RowVerdict.LISTED;
+    }
+    return state.exists() || row.get().data().isAfter(info.deleted())
+        ? RowVerdict.UNLISTED
+        : RowVerdict.DELETED_CONTAINER;
+  }
+
+  private static boolean covers(KeyValueReader from, ListingId id, ListingRow row)
+      throws KeyValueFault {
+    String name = RowType.OBJECTS.name(row);
+    StoredRows.Stored stored = StoredRows.find(from, id, name, true);
+    if (stored == null) {
+      return !RowType.OBJECTS.isLive(row);
+    }
+    ListingRow listed = RowType.OBJECTS.decode(name, stored.value());
+    ListingRow merged = RowType.OBJECTS.merge(listed, row);
+    return RowType.OBJECTS.isLive(listed)
+        ? merged.data().equals(listed.data()) && RowType.OBJECTS.isLive(merged)
+        : !RowType.OBJECTS.isLive(merged);
   }
 
   /// Creates a container, or updates its put clock and metadata.

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 /// Opens the directory `listings/` of a device.
 ///
 /// If a database is corrupt, or was found corrupt before ([CorruptionMark]), the whole directory is
-/// moved aside, to a name with the time, and an empty database replaces it. Replicas have the same
-/// rows, and replication restores them. The old directory is removed at the first start a month
-/// later.
+/// moved aside, to a name with the time, and an empty database replaces it. See [LossMark] for what
+/// follows. The old directory is removed at the first start a month later, unless settings are
+/// still missing.
 final class ListingDatabase {
   static final String DIRECTORY = "listings";
   private static final String ASIDE = DIRECTORY + ".corrupt-";
@@ -39,19 +39,19 @@ final class ListingDatabase {
   }
 
   /// @param device the device's directory, which must exist
-  KeyValueStore open(Path device) throws IOException {
+  KeyValueStore open(Path device, ManifestSeal seal) throws IOException {
     Path base = Database.LISTINGS.base(disk, device);
     Path directory = base.resolve(DIRECTORY);
-    removeOld(device);
-    if (!base.equals(device)) {
-      removeOld(base);
-    }
+
     CorruptionMark mark = new CorruptionMark(disk, device);
     if (mark.isSet()) {
       if (disk.exists(directory)) {
         moveAside(directory, "it was found corrupt while it was in use");
       }
       mark.clear();
+    }
+    if (seal.isBrokenIn(disk, directory)) {
+      moveAside(directory, "its manifest is cut short or damaged");
     }
     try {
       return opener.open(directory, ListingKeys.FAMILIES, LogUse.ALWAYS);
@@ -73,6 +73,13 @@ final class ListingDatabase {
     return disk.list(device).stream().filter(name -> name.matches(ASIDE + "[0-9]{1,15}")).toList();
   }
 
+  /// Call this only if the device lacks nothing that they may have.
+  void tidy(Path device) throws IOException {
+    disk.delete(device.resolve(Database.FORMER_PLACE));
+    removeOld(device);
+    removeOld(Database.LISTINGS.base(disk, device));
+  }
+
   private void removeOld(Path device) throws IOException {
     Instant old = clock.instant().minus(KEPT);
     for (String name : aside(disk, device)) {
@@ -88,7 +95,7 @@ final class ListingDatabase {
     }
   }
 
-  private void moveAside(Path directory, String why) throws IOException {
+  void moveAside(Path directory, String why) throws IOException {
     Path aside = directory.resolveSibling(ASIDE + clock.instant().toEpochMilli());
     LOG.error(
         "{} is corrupt: moved to {}, and replaced by an empty database: {}", directory, aside, why);

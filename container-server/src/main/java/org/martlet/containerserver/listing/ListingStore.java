@@ -8,11 +8,11 @@ import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +31,7 @@ import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.KnownName;
 import org.martlet.common.protocol.ListingRow;
@@ -62,7 +63,6 @@ import org.slf4j.LoggerFactory;
 ///   their callbacks must not block. Reads block on the device: platform threads only.
 public final class ListingStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ListingStore.class);
-  private static final byte FORMAT = 2;
 
   /// Every commit reads the state, the totals and some of the 256 digests of each listing that it
   /// changes. This is enough for a few busy listings: 0.2 MiB of heap.
@@ -78,11 +78,11 @@ public final class ListingStore implements AutoCloseable {
   private final KeyValueStore store;
   private final boolean ofKey;
   private final Filling filling;
-  private final OptionalLong lostFrom;
+  private final OpenDatabase database;
   private final UnsyncedRows unsynced;
   private final ListingStoreConfig config;
   private final ListingEnvironment environment;
-  private final CorruptionMark corruption;
+
   private final CommitQueue queue;
   private final RowsAhead ahead;
   private final Rehearsals rehearsals;
@@ -98,26 +98,24 @@ public final class ListingStore implements AutoCloseable {
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong dropsWithBlocks = new AtomicLong();
   private volatile @Nullable ListingFault offline;
+  private volatile boolean isCorrupt;
   private volatile boolean committing;
   private volatile long commitBegan;
 
   private ListingStore(
       String device,
-      KeyValueStore store,
-      boolean ofKey,
-      Filling filling,
-      OptionalLong lostFrom,
-      CorruptionMark corruption,
+      OpenDatabase database,
       ListingStoreConfig config,
       ListingEnvironment environment) {
     this.device = device;
     this.store =
-        new CachedStore(store, List.of(ListingKeys.LISTINGS, ListingKeys.DIGESTS), CACHED_VALUES);
-    this.ofKey = ofKey;
-    this.filling = filling;
-    this.lostFrom = lostFrom;
+        new CachedStore(
+            database.store(), List.of(ListingKeys.LISTINGS, ListingKeys.DIGESTS), CACHED_VALUES);
+    this.database = database;
+    this.ofKey = database.ofKey();
+    this.filling = database.filling();
     this.unsynced = new UnsyncedRows(this.store);
-    this.corruption = corruption;
+
     this.config = config;
     this.environment = environment;
     this.queue = new CommitQueue(config.queueRows());
@@ -181,62 +179,17 @@ public final class ListingStore implements AutoCloseable {
       ListingStoreConfig config,
       ListingEnvironment environment)
       throws IOException {
-    KeyValueStore store = new ListingDatabase(disk, opener, environment.clock()).open(device);
-    boolean ofKey;
-    Filling filling;
-    OptionalLong lostFrom;
-    try {
-      checkFormat(store);
-      ofKey = isOfKey(store, environment.digestKey());
-      new OutdatedMark(disk, device).moveInto(store);
-      filling = Filling.read(store);
-      lostFrom = UnsyncedRows.lostIn(store);
-    } catch (IOException e) {
-      store.close();
-      throw e;
-    }
-    CorruptionMark corruption = new CorruptionMark(disk, device);
     ListingStore listings =
-        new ListingStore(name, store, ofKey, filling, lostFrom, corruption, config, environment);
+        new ListingStore(
+            name, OpenDatabase.of(device, disk, opener, environment), config, environment);
     listings.committer.start();
     return listings;
-  }
-
-  /// Whether the digests were made with this key. A database without a stored key was written with
-  /// the present one.
-  private static boolean isOfKey(KeyValueStore store, DigestKey key) throws KeyValueFault {
-    byte @Nullable [] check = store.get(ListingKeys.LISTINGS, ListingKeys.digestKey());
-    if (check != null) {
-      return Arrays.equals(check, key.check());
-    }
-    KeyValueBatch batch = store.newBatch();
-    batch.put(ListingKeys.LISTINGS, ListingKeys.digestKey(), key.check());
-    store.write(batch, WriteMode.SYNCED);
-    return true;
   }
 
   /// A problem for the operator that does not prevent the listings from being served: the digests
   /// were made with another key, so replicas find a difference every time, and compare all rows.
   public Optional<String> complaint() {
     return ofKey ? Optional.empty() : Optional.of(OTHER_KEY);
-  }
-
-  private static void checkFormat(KeyValueStore store) throws IOException {
-    byte @Nullable [] format = store.get(ListingKeys.LISTINGS, ListingKeys.format());
-    if (format == null) {
-      KeyValueBatch batch = store.newBatch();
-      batch.put(ListingKeys.LISTINGS, ListingKeys.format(), new byte[] {FORMAT});
-      Filling.begin(batch);
-      store.write(batch, WriteMode.SYNCED);
-    } else if (format.length != 1 || format[0] != FORMAT) {
-      throw new IOException(
-          "the listing database has format "
-              + HexFormat.of().formatHex(format)
-              + ", this program knows format 0"
-              + FORMAT
-              + "; nothing was changed: start the version that wrote it, or move listings/ away,"
-              + " and the other replicas fill it again");
-    }
   }
 
   /// How many batches were written since the database was opened; never blocks.
@@ -249,6 +202,20 @@ public final class ListingStore implements AutoCloseable {
     return filling.includes(kind);
   }
 
+  /// Whether it went offline for that reason; never blocks.
+  public boolean isCorrupt() {
+    return isCorrupt;
+  }
+
+  public LossMark loss() {
+    return database.loss();
+  }
+
+  /// A view of the containers whose settings are lost; never blocks.
+  public Set<ObjectPath> closed() {
+    return Collections.unmodifiableSet(database.copy().closed());
+  }
+
   /// Notes, durably, that the device has had everything that all other replicas have.
   public CompletableFuture<Void> filled(ListingKind kind) {
     return filling.end(kind, this);
@@ -257,7 +224,7 @@ public final class ListingStore implements AutoCloseable {
   /// From which sequence of the objects' log rows may be missing, because the database was not
   /// closed. Merge them, and call [#recovered], before anybody else uses it.
   public OptionalLong lostFrom() {
-    return lostFrom;
+    return database.lostFrom();
   }
 
   /// @param isWhole false if rows may still be missing: then the device [#isFilling]
@@ -482,7 +449,7 @@ public final class ListingStore implements AutoCloseable {
     }
   }
 
-  /// Takes the listings offline until the next start, which begins with an empty database.
+  /// Takes the listings offline until the next opening, which begins with an empty database.
   private synchronized ListingFault corrupt(KeyValueFault cause) {
     ListingFault known = offline;
     if (known != null) {
@@ -490,11 +457,11 @@ public final class ListingStore implements AutoCloseable {
     }
     ListingFault fault =
         new ListingFault(ListingFault.Kind.OFFLINE, "the listing database is corrupt", cause);
+    isCorrupt = true;
     offline = fault;
-    LOG.error(
-        "device {}: the listing database is corrupt, the next start moves it aside", device, cause);
+    LOG.error("device {}: the listing database is corrupt, and will be moved aside", device, cause);
     try {
-      corruption.set();
+      database.corruption().set();
     } catch (IOException e) {
       LOG.error("device {}: cannot mark its listing database as corrupt", device, e);
     }
@@ -516,6 +483,7 @@ public final class ListingStore implements AutoCloseable {
     try {
       if (offline == null) {
         unsynced.close();
+        database.copy().written(List.of(), WriteMode.SYNCED);
       }
     } catch (KeyValueFault e) {
       LOG.warn("device {}: the last rows of its listings cannot be synced", device, e);
@@ -585,6 +553,7 @@ public final class ListingStore implements AutoCloseable {
         environment.ticker().read(),
         mode -> {
           trees.commit(() -> write(batch, mode), done, hasher);
+          database.copy().written(done.settings(), mode);
           writes.incrementAndGet();
           dropsWithBlocks.addAndGet(done.dropsWithBlocks());
         });
@@ -654,10 +623,15 @@ public final class ListingStore implements AutoCloseable {
       LOG.error("device {} hangs, so its listing database is not closed", device);
       return false;
     }
-    if (offline == null) {
+    boolean isSound = offline == null;
+    if (isSound) {
       offline = ListingFault.closed();
     }
     store.close();
+    if (isSound) {
+      database.copy().seal(database.device());
+    }
+    database.copy().close();
     return true;
   }
 

@@ -178,6 +178,17 @@ public final class ListingTransaction {
     return dropsWithBlocks;
   }
 
+  /// The own states that have changed.
+  List<SettingsLog.Entry> settings() {
+    List<SettingsLog.Entry> changed = new ArrayList<>();
+    for (Listing listing : listings.values()) {
+      if (listing.info != null && (listing.dropped || !listing.info.equals(listing.storedInfo))) {
+        changed.add(new SettingsLog.Entry(listing.info, listing.dropped));
+      }
+    }
+    return changed;
+  }
+
   /// The listings that were dropped.
   List<ListingId> dropped() {
     return listings.values().stream()

@@ -8,7 +8,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
@@ -17,6 +19,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
@@ -24,6 +28,8 @@ import org.martlet.common.disk.SpaceGauge;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.kv.KeyValueStore;
+import org.martlet.common.kv.LogUse;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.protocol.Refused;
@@ -37,6 +43,8 @@ import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
 import org.martlet.containerserver.listing.replica.PartsRecount;
+import org.martlet.containerserver.listing.replica.Restoration;
+import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.device.BodyCollector;
 import org.martlet.containerserver.server.device.DeviceState;
@@ -44,6 +52,7 @@ import org.martlet.containerserver.server.device.ListingDevice;
 import org.martlet.containerserver.server.device.ListingMemory;
 import org.martlet.containerserver.server.device.ListingRings;
 import org.martlet.containerserver.server.device.Standings;
+import org.martlet.containerserver.server.peer.RebuildHandler;
 import org.martlet.containerserver.server.peer.ReconAnswers;
 import org.martlet.containerserver.server.peer.ReplicationHandler;
 import org.martlet.containerserver.server.report.AccountReporter;
@@ -91,6 +100,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
           1, Thread.ofPlatform().daemon().name("account-reporter-", 0).factory());
 
   private final Map<String, Future<?>> reporting = new ConcurrentHashMap<>();
+  private volatile Runnable lossListener = () -> {};
 
   /// Begins without devices.
   ///
@@ -202,6 +212,8 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     return new ListingHandler(
         new StandingVerbs(kind, leasing, new Standings(rings), cluster.hasher()),
         replication,
+        new RebuildHandler(
+            kind, batches, device -> takeBack(device.directory(), device.online().store())),
         devices,
         cluster.signature(),
         batches,
@@ -256,6 +268,31 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   }
 
   @Override
+  public boolean needsReopening(String name) {
+    ListingDevice device = devices.get(name);
+    return device != null
+        && device.state() instanceof DeviceState.Online online
+        && online.store().isCorrupt();
+  }
+
+  /// The ids of the losses for which devices wait to be rebuilt; never blocks.
+  public Set<String> losses() {
+    return devices.values().stream()
+        .map(
+            device ->
+                device.state() instanceof DeviceState.Online online
+                    ? online.store().loss().id()
+                    : "")
+        .filter(id -> !id.isEmpty())
+        .collect(Collectors.toSet());
+  }
+
+  /// @param listener hears of each new one
+  public void whenLost(Runnable listener) {
+    lossListener = listener;
+  }
+
+  @Override
   public long changes(String name) {
     ListingDevice device = devices.get(name);
     return device != null && device.state() instanceof DeviceState.Online online
@@ -283,6 +320,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private DeviceLane.Call<Boolean> opening(ListingDevice device) {
     return () -> {
       device.open(directory -> online(device.name(), directory));
+      if (device.isLost()) {
+        lossListener.run();
+      }
       return true;
     };
   }
@@ -302,8 +342,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     DeviceState.Online online = DeviceState.Online.of(store, config.metadata());
     try {
       for (ListingKind kind : ListingKind.values()) {
-        checkRejoin(directory, kind, online.replicas());
+        checkRejoin(directory, kind, online);
       }
+      takeBack(directory, store);
       ownRows.recover(name, online);
       return online;
     } catch (IOException | RuntimeException e) {
@@ -312,15 +353,34 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     }
   }
 
+  /// Takes lost settings from a fast drive that was given up, if that is back.
+  private void takeBack(Path directory, ListingStore store) {
+    try {
+      Optional<Path> former =
+          Database.formerListings(machine.disk(), directory)
+              .map(base -> base.resolve(Database.LISTINGS.directoryName()));
+      if (!store.closed().isEmpty() && former.isPresent() && machine.disk().exists(former.get())) {
+        try (KeyValueStore old =
+            machine.databases().open(former.get(), ListingKeys.FAMILIES, LogUse.ALWAYS)) {
+          new Restoration(store).settings(old);
+        }
+        machine.disk().delete(directory.resolve(Database.FORMER_PLACE));
+        LOG.info("{} has taken the buckets' settings back from {}", directory, former.get());
+      }
+    } catch (IOException | CompletionException e) {
+      LOG.warn("the listings that {} has given up cannot be read", directory, e);
+    }
+  }
+
   /// @throws org.martlet.common.device.DeviceRefused if it has listings and was away for too long
-  private void checkRejoin(Path directory, ListingKind kind, ListingReplicas replicas)
+  private void checkRejoin(Path directory, ListingKind kind, DeviceState.Online online)
       throws IOException {
     try {
       LastPass pass = new LastPass(machine.disk(), directory, kind.service());
       Instant now = machine.clock().instant();
-      if (!replicas.isEmpty(kind)) {
+      if (!online.replicas().isEmpty(kind)) {
         config.devices().rejoin().check(pass, directory, now);
-      } else if (pass.read().isPresent()) {
+      } else if (pass.read().isPresent() && !online.store().loss().isSet()) {
         // An empty device has missed nothing.
         pass.write(now);
       }
@@ -337,7 +397,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     try {
       device.measureSpace();
       recount(device);
-      reporter.pass(device);
+      if (!device.isLost()) {
+        reporter.pass(device);
+      }
       keepBlocks(device);
     } catch (RuntimeException e) {
       LOG.error("device {}: a pass of account reports failed", device.name(), e);
@@ -388,7 +450,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     if (device == null || question.kind() != RootQuestion.Kind.RECORDS) {
       throw new Refused(507, "Drive " + question.device() + " has no such digests here");
     }
-    ListingReplicas replicas = device.online().replicas();
+    ListingReplicas replicas = device.whole().replicas();
     return device
         .background()
         .call(() -> question.answerFrom(replicas.roots(kind, question.partPower())));

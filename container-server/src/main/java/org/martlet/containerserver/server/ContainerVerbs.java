@@ -92,6 +92,10 @@ final class ContainerVerbs implements Verbs {
         default -> throw new Refused(400, "Invalid path: an object can only be PUT or DELETEd");
       };
     }
+    if (call.device().online().store().closed().contains(path)) {
+      throw Answers.lost(
+          "The container is closed, because its settings are lost: see martlet fsck");
+    }
     ListingId id = ListingId.of(path, hasher);
     return switch (call.method()) {
       case "PUT" -> put(call, id);

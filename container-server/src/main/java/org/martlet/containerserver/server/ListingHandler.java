@@ -18,6 +18,7 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.containerserver.server.device.Answers;
 import org.martlet.containerserver.server.device.BodyCollector;
 import org.martlet.containerserver.server.device.ListingDevice;
+import org.martlet.containerserver.server.peer.RebuildHandler;
 import org.martlet.containerserver.server.peer.ReconAnswers;
 import org.martlet.containerserver.server.peer.ReplicationHandler;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ final class ListingHandler implements HttpHandler {
 
   private final Verbs verbs;
   private final ReplicationHandler replication;
+  private final RebuildHandler rebuild;
   private final Map<String, ListingDevice> devices;
   private final BackendSignature signature;
   private final BodyCollector bodies;
@@ -40,12 +42,14 @@ final class ListingHandler implements HttpHandler {
   ListingHandler(
       Verbs verbs,
       ReplicationHandler replication,
+      RebuildHandler rebuild,
       Map<String, ListingDevice> devices,
       BackendSignature signature,
       BodyCollector bodies,
       ReconAnswers recon) {
     this.verbs = verbs;
     this.replication = replication;
+    this.rebuild = rebuild;
     this.devices = devices;
     this.signature = signature;
     this.bodies = bodies;
@@ -89,6 +93,9 @@ final class ListingHandler implements HttpHandler {
     }
     signature.check(exchange);
     @Nullable PeerPath target = PeerPath.of(request.rawPath());
+    if (target != null && RebuildHandler.handles(target.what())) {
+      return rebuild.handle(request, onlineDevice(target.device()), target.what());
+    }
     if (target != null) {
       ListingDevice device = device(target.device());
       return device
@@ -121,8 +128,14 @@ final class ListingHandler implements HttpHandler {
     return Headers.of("Allow", methods + ", OPTIONS, UPDATE");
   }
 
-  /// @throws Refused 507 if there is no such device here, or it is unavailable
   private ListingDevice device(String name) {
+    ListingDevice device = onlineDevice(name);
+    device.whole();
+    return device;
+  }
+
+  /// @throws Refused 507 if there is no such device here, or it is unavailable
+  private ListingDevice onlineDevice(String name) {
     ListingDevice device = devices.get(name);
     if (device == null) {
       throw new Refused(507, "Drive " + name + " is not on this server");

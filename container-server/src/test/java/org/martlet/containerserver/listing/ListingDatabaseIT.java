@@ -20,7 +20,7 @@ class ListingDatabaseIT {
   private Instant now = Instant.parse("2026-12-24T10:00:00Z");
 
   private void start() throws IOException {
-    new ListingDatabase(DISK, new InMemoryKeyValues(new PowerSwitch()), () -> now).open(device);
+    new ListingDatabase(DISK, new InMemoryKeyValues(new PowerSwitch()), () -> now).tidy(device);
   }
 
   @Test

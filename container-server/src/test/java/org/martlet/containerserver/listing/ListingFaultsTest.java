@@ -68,7 +68,8 @@ class ListingFaultsTest {
       assertThat(store.state(ID).info()).isNull();
     }
     assertThat(opened).containsExactly(listings, listings);
-    assertThat(disk.list(DEVICE)).containsExactly("listings.corrupt-1700000000000");
+    assertThat(disk.list(DEVICE))
+        .containsExactly("listings.corrupt-1700000000000", "settings.log", "settings.lost");
   }
 
   @Test
@@ -102,12 +103,12 @@ class ListingFaultsTest {
     assertThatThrownBy(() -> store.state(ID)).isInstanceOf(ListingFault.class);
     assertKind(store.submit(transaction -> true), ListingFault.Kind.OFFLINE);
     store.close();
-    assertThat(disk.list(DEVICE)).containsExactly("listings", "listings.corrupt");
+    assertThat(disk.list(DEVICE)).containsExactly("listings", "listings.corrupt", "settings.log");
     faulty.corrupt(null);
     try (ListingStore again = open(Listings.PATIENT, Listings.environment())) {
       assertThat(again.unavailable()).isNull();
     }
-    assertThat(disk.list(DEVICE)).containsExactly("listings.corrupt-1700000000000");
+    assertThat(disk.list(DEVICE)).containsExactly("listings.corrupt-1700000000000", "settings.log");
   }
 
   @Test
@@ -121,7 +122,7 @@ class ListingFaultsTest {
           containers.put(ID, OptionalInt.empty(), 0, MetadataUpdate.none(at(1))),
           ListingFault.Kind.OFFLINE);
     }
-    assertThat(disk.list(DEVICE)).containsExactly("listings.corrupt");
+    assertThat(disk.list(DEVICE)).containsExactly("listings.corrupt", "settings.log");
   }
 
   @Test
@@ -130,7 +131,7 @@ class ListingFaultsTest {
     try (ListingStore store = open(Listings.PATIENT, Listings.environment())) {
       assertThat(store.unavailable()).isNull();
     }
-    assertThat(disk.list(DEVICE)).isEmpty();
+    assertThat(disk.list(DEVICE)).containsExactly("settings.log");
   }
 
   @Test

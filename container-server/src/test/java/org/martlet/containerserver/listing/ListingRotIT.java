@@ -34,8 +34,7 @@ import org.martlet.containerserver.listing.row.MetadataUpdate;
 import org.martlet.containerserver.listing.row.Totals;
 
 /// Rot in the files of a real listing database, of which one half is in tables and the other in the
-/// write-ahead log: a listing is as it was after one of its changes, with the totals and digests of
-/// that moment, or it is refused and then moved aside whole; never a mixture, never a wrong row.
+/// write-ahead log: a listing is whole, or its database is moved aside and marked as lost.
 ///
 /// `-Drot.offsets=500` turns over that many bytes of each file.
 @Tag("engine")
@@ -50,14 +49,14 @@ class ListingRotIT {
 
   private enum Outcome {
     SERVED,
-    SERVED_AS_BEFORE_A_CHANGE,
+
     REFUSED,
     STARTED_EMPTY
   }
 
   private final KeyValueEngine databases =
       new KeyValueEngine(new KeyValueConfig(ByteSize.ofMiB(64), ByteSize.ofMiB(16), 2, 64));
-  private final Set<State> history = new HashSet<>();
+
   private final Set<Outcome> seen = new HashSet<>();
   @TempDir private Path directory;
   private Path template;
@@ -75,7 +74,6 @@ class ListingRotIT {
 
   private void note(ListingStore store) throws Exception {
     newest = state(store);
-    history.add(newest);
   }
 
   private void fill(int first) throws Exception {
@@ -135,18 +133,14 @@ class ListingRotIT {
         check(file + ", byte " + offset, damaged(file, bytes -> flip(bytes, offset)));
       }
     }
-    assertThat(seen)
-        .contains(Outcome.SERVED, Outcome.SERVED_AS_BEFORE_A_CHANGE, Outcome.STARTED_EMPTY);
+    assertThat(seen).contains(Outcome.SERVED, Outcome.STARTED_EMPTY);
   }
 
   @Test
   void noFileThatIsCutShortOrEmptyOrMissingMakesAWrongListing() throws Exception {
     for (Path file : files()) {
       int size = (int) Files.size(template.resolve(file));
-      // RocksDB takes a manifest without its end for an older one: see
-      // docs/internals/durability/bit-rot.md.
-      int cuts = file.toString().contains("MANIFEST") ? 1 : 4;
-      for (int quarters = 0; quarters < cuts; quarters++) {
+      for (int quarters = 0; quarters < 4; quarters++) {
         int left = (int) ((long) size * quarters / 4);
         check(left + " bytes of " + file, damaged(file, bytes -> Arrays.copyOf(bytes, left)));
       }
@@ -155,8 +149,7 @@ class ListingRotIT {
       Files.delete(device.resolve(file));
       check("without " + file, device);
     }
-    assertThat(seen)
-        .contains(Outcome.SERVED, Outcome.SERVED_AS_BEFORE_A_CHANGE, Outcome.STARTED_EMPTY);
+    assertThat(seen).contains(Outcome.SERVED, Outcome.STARTED_EMPTY);
   }
 
   private interface Damage {
@@ -218,11 +211,8 @@ class ListingRotIT {
     try (ListingStore store = open(device)) {
       State found = state(store);
       boolean emptied = movedAside(device);
-      if (emptied) {
-        assertThat(found).as(what).isEqualTo(NOTHING);
-      } else {
-        assertThat(history.contains(found)).as("a state that was: " + what).isTrue();
-      }
+      assertThat(found).as(what).isEqualTo(emptied ? NOTHING : newest);
+      assertThat(store.loss().isSet()).as(what).isEqualTo(emptied);
       Containers containers = new Containers(store, MetadataLimits.DEFAULT);
       await(containers.put(ID, OptionalInt.empty(), 0, MetadataUpdate.none(at(1))));
       merge(containers, row("afterwards", 1000, 1));
@@ -230,7 +220,7 @@ class ListingRotIT {
       if (emptied) {
         return Outcome.STARTED_EMPTY;
       }
-      return found.equals(newest) ? Outcome.SERVED : Outcome.SERVED_AS_BEFORE_A_CHANGE;
+      return Outcome.SERVED;
     } catch (ListingFault e) {
       assertThat(e.kind()).as(what).isEqualTo(ListingFault.Kind.OFFLINE);
       return Outcome.REFUSED;

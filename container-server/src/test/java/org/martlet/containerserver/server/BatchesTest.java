@@ -68,6 +68,10 @@ class BatchesTest {
   private final Batches<RowUpdate, Containers.Rows> rows =
       new Batches<>(new RowBatches(HASHER, ListingRings.EVERYWHERE));
   private final Batches<StatUpdate, Accounts.Stats> stats = new Batches<>(new StatBatches(HASHER));
+
+  /// For the files of the store, so that only the tests change the free space.
+  private final CrashDisk spare = new CrashDisk(power, DEVICE);
+
   private ListingDevice device;
 
   @BeforeEach
@@ -107,7 +111,7 @@ class BatchesTest {
             new SimpleMeterRegistry());
     ListingStore store =
         ListingStore.open(
-            directory, disk, new InMemoryKeyValues(power), Listings.PATIENT, environment);
+            directory, spare, new InMemoryKeyValues(power), Listings.PATIENT, environment);
     return DeviceState.Online.of(store, MetadataLimits.DEFAULT);
   }
 

@@ -59,16 +59,15 @@ class RestartIT {
   }
 
   @Test
-  void aDamagedDatabaseIsMovedAsideAndAnEmptyOneServes() throws Exception {
+  void aDamagedDatabaseIsMovedAsideAndTheEmptyOneDeniesNothing() throws Exception {
     fill();
     damage(directory.resolve("d1/listings"), "MANIFEST-");
     try (TestCluster cluster = TestCluster.on(directory)) {
-      TestCluster.Answer head = cluster.container("HEAD", CONTAINER);
-      assertThat(head.status()).isEqualTo(404);
-      assertThat(Standing.of(head.headers())).isEqualTo(Standing.FILLING);
-      assertThat(cluster.account("PUT", ACCOUNT, "X-Timestamp", "9").status()).isEqualTo(201);
+      assertThat(cluster.container("HEAD", CONTAINER).status()).isEqualTo(503);
+      assertThat(cluster.account("PUT", ACCOUNT, "X-Timestamp", "9").status()).isEqualTo(503);
       assertThat(names(directory.resolve("d1")))
-          .hasSize(5)
+          .hasSize(7)
+          .contains("settings.lost")
           .anyMatch(name -> name.startsWith("listings.corrupt-"));
     }
   }

@@ -17,11 +17,15 @@ import org.slf4j.LoggerFactory;
 /// - A device is opened when it appears. If it has failed, was refused or was closed on request, it
 ///   is not tried again until it has been away, or an operator asks for it.
 /// - A device that turns out to be outdated is closed, and opened again without its vote.
+/// - So is one whose listing database turns out to be corrupt.
 /// - A device that another process has locked is opened when the lock is free.
 /// - Nothing is opened here while anything still works on the device that was here before.
 /// - Threads: one at a time; every method may block on the disk.
 final class DeviceSlot {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceSlot.class);
+
+  /// About an hour. A disk that corrupts each new database must not fill up with them.
+  private static final int LOOKS_BETWEEN_MENDINGS = 3600;
 
   /// Looks at the place.
   interface Eyes {
@@ -42,6 +46,7 @@ final class DeviceSlot {
 
   private boolean open;
   private boolean reopening;
+  private int looksUntilMending;
   private DeviceWork.@Nullable Begun work;
 
   /// The reason, until the device has let go of its disk.
@@ -62,6 +67,11 @@ final class DeviceSlot {
   void follow() {
     if (open) {
       host.failure(name).or(this::whyGone).ifPresent(this::beginClosing);
+      looksUntilMending = Math.max(0, looksUntilMending - 1);
+      if (!open && looksUntilMending == 0 && host.needsReopening(name)) {
+        reopening = true;
+        looksUntilMending = LOOKS_BETWEEN_MENDINGS;
+      }
     }
     if (open) {
       continuity.keep(host.changes(name)).ifPresent(this::beginClosing);

@@ -160,6 +160,7 @@ public final class FastDirectories {
       if (Disks.whyMissing(machine, disk).isPresent()) {
         absent.add(disk.device());
       } else {
+        Database.formerListings(FILES, disk.path()).map(Path::getFileName).ifPresent(used::add);
         for (Database database : Database.values()) {
           database.place(FILES, disk.path()).map(Path::getFileName).ifPresent(used::add);
         }

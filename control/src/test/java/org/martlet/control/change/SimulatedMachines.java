@@ -359,7 +359,7 @@ public final class SimulatedMachines {
       devices.add(
           server.port() == Ports.USUAL.object()
               ? device
-              : new DevicesReport.Device(disk, state, null, false, null, 0L, 0L, null));
+              : new DevicesReport.Device(disk, state, null, false, null, 0L, 0L, null, null));
     }
     return new DevicesReport(devices);
   }

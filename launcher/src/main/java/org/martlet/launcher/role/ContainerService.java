@@ -1,11 +1,14 @@
 package org.martlet.launcher.role;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.background.backend.Backends;
+import org.martlet.background.rebuild.ListingRebuilder;
 import org.martlet.common.device.Database;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
@@ -17,8 +20,11 @@ import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
 import org.martlet.common.peer.BatchHandler;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.roots.RootsPage;
+import org.martlet.common.runtime.Timing;
 import org.martlet.containerserver.listing.DigestKey;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.ContainerServer;
@@ -224,6 +230,26 @@ final class ContainerService implements AutoCloseable {
   /// The listings, for an object service on the same devices.
   OwnListings own() {
     return own;
+  }
+
+  /// Begins to rebuild the listings that are lost, now or later.
+  ListingRebuilder rebuilder(BackgroundConfig config, Cluster cluster, SharedRuntime runtime) {
+    Timing clock = runtime.clock();
+    CallEnvironment wire =
+        new CallEnvironment(
+            runtime.client(),
+            cluster.signature(clock),
+            config.replication().timeouts(),
+            Budget.unlimited());
+    ListingRebuilder rebuilder =
+        new ListingRebuilder(
+            Suppliers.memoize(() -> Backends.over(cluster.view(clock), wire, clock).cluster()),
+            server::losses,
+            config.replication().reclaimAge(),
+            clock);
+    server.whenLost(rebuilder::wake);
+    rebuilder.start();
+    return rebuilder;
   }
 
   /// The ports of the services.

@@ -123,6 +123,7 @@ public final class StorageNode {
       logs.cancel();
       throw e;
     }
+    running.add("listing rebuilder", listings.rebuilder(background.config(), cluster, runtime));
     return node.begin(
         background,
         proxyFile,
@@ -162,6 +163,7 @@ public final class StorageNode {
         background(ServerCommand.directoryOf(file), runtime);
     StorageNode node = new StorageNode(ServerCommand.directoryOf(file), cluster, runtime, running);
     ContainerService listings = node.listings(config, OwnLogs.NONE);
+    running.add("listing rebuilder", listings.rebuilder(background.config(), cluster, runtime));
     BackgroundService begun =
         node.begin(
             background,

@@ -24,6 +24,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.RebuildState;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.replication.RowSpan;
 import org.martlet.common.ring.Ring;
@@ -185,6 +186,12 @@ class ListingReplicationIT {
       }
     }
     second = new ListingNode(directory.resolve("b"), ListingRings.EVERYWHERE);
+    // As the rebuilder does when it finds enough sound replicas.
+    String loss =
+        second
+            .calls()
+            .get(RebuildState.PATH, 1000, answer -> answer.json(RebuildState.class).loss());
+    second.calls().post(RebuildState.PATH + "-end?loss=" + loss, new byte[0], 0, answer -> true);
     assertThat(second.replica().summary(HASH, RowSpan.ALL)).isEmpty();
     exchange();
     assertSame();

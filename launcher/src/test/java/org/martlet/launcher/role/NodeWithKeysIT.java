@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,10 @@ class NodeWithKeysIT extends NodeCase {
     stopServers();
     for (String device : List.of("d0", "d1")) {
       MoreFiles.deleteRecursively(root.resolve("devices/" + device + "/listings"));
+      // Without a trace, as under earlier releases, so that nothing rebuilds them.
+      for (String trace : List.of("settings.log", "container.last-pass")) {
+        Files.deleteIfExists(root.resolve("devices/" + device + "/" + trace));
+      }
     }
     startServers();
   }

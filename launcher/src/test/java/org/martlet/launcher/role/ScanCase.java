@@ -146,7 +146,7 @@ abstract class ScanCase extends CopyCase {
                 .mapToObj(
                     id ->
                         new DevicesReport.Device(
-                            "d" + id, states[id], null, null, null, null, null, null))
+                            "d" + id, states[id], null, null, null, null, null, null, null))
                 .toList());
     wire =
         request ->

@@ -166,7 +166,7 @@ final class ReconHandler {
             asked.add(
                 CompletableFuture.completedFuture(
                     new DevicesReport.Device(
-                        name, why.state(), why.reason(), null, null, null, null, null))));
+                        name, why.state(), why.reason(), null, null, null, null, null, null))));
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
         .thenApply(
             all -> answer(new DevicesReport(asked.stream().map(CompletableFuture::join).toList())));
@@ -214,7 +214,7 @@ final class ReconHandler {
     String last = DeviceMeters.State.of(device.store().lastStatus()).tag();
     long waiting = device.lanes().depth();
     return new DevicesReport.Device(
-        device.name(), "no_answer", null, null, last, waiting, null, null);
+        device.name(), "no_answer", null, null, last, waiting, null, null, null);
   }
 
   /// How long calls of the device's file system and commits took, if there are measurements.
@@ -294,6 +294,6 @@ final class ReconHandler {
     String state = DeviceMeters.State.of(status).tag();
     long waiting = device.lanes().depth();
     return new DevicesReport.Device(
-        device.name(), state, reason(status), null, null, waiting, null, stored);
+        device.name(), state, reason(status), null, null, waiting, null, null, stored);
   }
 }

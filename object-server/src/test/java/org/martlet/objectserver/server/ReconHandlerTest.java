@@ -19,7 +19,7 @@ final class ReconHandlerTest {
     DevicesReport.Device read = report.devices().getFirst();
     DevicesReport.Device written =
         new DevicesReport.Device(
-            "d1", read.state(), "", null, null, read.waiting(), null, read.store());
+            "d1", read.state(), "", null, null, read.waiting(), null, null, read.store());
 
     Response response = ReconHandler.answer(new DevicesReport(List.of(written)));
 

@@ -94,6 +94,10 @@ public record ListingInfo(
         metadata);
   }
 
+  public ListingInfo with(Incarnation life) {
+    return new ListingInfo(path, created, put, deleted, life, forgotten, metadata);
+  }
+
   public ListingInfo withMetadata(SortedMap<String, MetadataValue> updates) {
     return updates.isEmpty()
         ? this

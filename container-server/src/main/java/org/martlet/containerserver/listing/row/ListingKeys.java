@@ -128,7 +128,7 @@ public final class ListingKeys {
   }
 
   public static boolean isInfo(byte[] key) {
-    return key[key.length - 1] == INFO;
+    return key.length > ObjectHash.BYTES && key[key.length - 1] == INFO;
   }
 
   /// The beginning of the keys of all live, or all deleted, rows of a listing.

@@ -104,4 +104,9 @@ public final class Answers {
       case HUNG, OFFLINE -> new Refused(507, text);
     };
   }
+
+  /// A 503 for which proxies do not avoid the device.
+  public static Refused lost(String text) {
+    return new Refused(503, text, Headers.of(BackendHeaders.LOST, "listings"));
+  }
 }

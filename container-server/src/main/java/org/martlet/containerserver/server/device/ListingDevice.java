@@ -1,5 +1,6 @@
 package org.martlet.containerserver.server.device;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -262,6 +263,22 @@ public final class ListingDevice {
       case DeviceState.Refused refused -> throw unavailable("it is refused");
       case DeviceState.Offline offline -> throw unavailable("offline");
     };
+  }
+
+  /// The same, if they are not lost.
+  ///
+  /// @throws Refused 503 until they are rebuilt
+  @CanIgnoreReturnValue
+  public DeviceState.Online whole() {
+    if (isLost()) {
+      throw Answers.lost("The listings of drive " + name + " are being rebuilt");
+    }
+    return online();
+  }
+
+  /// Never blocks.
+  public boolean isLost() {
+    return state instanceof DeviceState.Online online && online.store().loss().isSet();
   }
 
   /// The answer to a request that fails because of the device.

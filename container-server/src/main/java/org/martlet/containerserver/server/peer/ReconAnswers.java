@@ -94,7 +94,9 @@ public final class ReconAnswers {
       case DeviceState.Online online ->
           device(
               device,
-              online.store().unavailable() == null ? "online" : "unavailable",
+              online.store().unavailable() != null
+                  ? "unavailable"
+                  : device.isLost() ? DevicesReport.Device.REBUILDING : "online",
               online.store().complaint().orElse(null),
               online.store().isFilling(kind));
     };
@@ -104,7 +106,17 @@ public final class ReconAnswers {
       ListingDevice device, String state, @Nullable String reason, @Nullable Boolean filling) {
     long waiting = device.lane().depth();
     long aside = device.movedAside();
+    long closed =
+        device.state() instanceof DeviceState.Online online ? online.store().closed().size() : 0;
     return new DevicesReport.Device(
-        device.name(), state, reason, filling, null, waiting, aside, null);
+        device.name(),
+        state,
+        reason,
+        filling,
+        null,
+        waiting,
+        aside,
+        closed == 0 ? null : (Long) closed,
+        null);
   }
 }
