@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.terminal.Confirmation;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.common.json.Json;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.control.change.DiskSurvey;
@@ -19,6 +20,7 @@ import org.martlet.control.change.UsualReplicas;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.health.Votes;
 import org.martlet.control.layout.ErasureWish;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFormat;
@@ -79,7 +81,8 @@ public final class ApplyCommand extends PortableCommand {
 
   @Option(
       names = "--force",
-      description = "After remove --dead --force: change the record without a majority.")
+      description =
+          "After remove --dead: give up last copies, and change the record without a majority.")
   private boolean force;
 
   @Mixin private ErasureOptions erasure = new ErasureOptions();
@@ -114,6 +117,9 @@ public final class ApplyCommand extends PortableCommand {
       Rollout.check(force ? List.of() : plan.unfit());
       Rollout.check(rollout.obstacles(layout, disks, plan));
       if (!dryRun) {
+        if (!force) {
+          LastCopy.refuse(Votes.lastCopiesOnDead(layout, cluster, client));
+        }
         confirm(plan.steps());
         if (!rollout.run(unchanged ? layout : store.change(wished), plan)) {
           progress.println("Somebody has changed the cluster's record, so there is a new plan.\n");

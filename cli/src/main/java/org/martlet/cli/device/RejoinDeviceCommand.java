@@ -2,12 +2,17 @@ package org.martlet.cli.device;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.health.Votes;
 import org.martlet.control.log.Logging;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -38,7 +43,7 @@ public final class RejoinDeviceCommand extends DirectoriesCommand {
         required = true,
         description = {
           "Move the device's data to its directory quarantine/, and start with an empty device.",
-          "Remove that data by hand once the others have sent what is missing: it takes up space."
+          "The other replicas must be online. The server removes that data after quarantine_age."
         })
     private boolean discard;
 
@@ -55,12 +60,21 @@ public final class RejoinDeviceCommand extends DirectoriesCommand {
   @ArgGroup(multiplicity = "1")
   private @Nullable Choice choice;
 
+  @Option(names = "--force", description = LastCopy.FORCE)
+  private boolean force;
+
   private final Disk disk = new RealDisk();
 
   @Override
   public Integer call() {
     Logging.quiet();
     String cluster = ServerFiles.clusterId(clusterFile());
+    if (choice != null && choice.discard && !force) {
+      Cluster known = ServerFiles.cluster(clusterFile());
+      try (NodeClient client = new NodeClient(known, Duration.ofSeconds(30))) {
+        LastCopy.refuse(Votes.ask(known, client).lastCopiesOffline());
+      }
+    }
     return forEach(directory -> rejoin(directory, cluster));
   }
 

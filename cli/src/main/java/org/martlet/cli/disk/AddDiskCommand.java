@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.control.disk.Bay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +28,9 @@ final class AddDiskCommand extends DiskCommand {
   @Option(names = "--no-mount-check", description = ANY_DIRECTORY)
   private boolean anyDirectory;
 
+  @Option(names = "--force", description = LastCopy.FORCE)
+  private boolean force;
+
   @Override
   void run(Workshop here) throws IOException {
     for (String disk : disks) {
@@ -36,7 +40,7 @@ final class AddDiskCommand extends DiskCommand {
               .map(Bay::directory)
               .findFirst()
               .orElse(Path.of(disk));
-      here.install(directory, Optional.empty(), anyDirectory);
+      here.install(directory, Optional.empty(), anyDirectory, force);
     }
   }
 }

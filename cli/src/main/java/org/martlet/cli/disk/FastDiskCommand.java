@@ -2,12 +2,19 @@ package org.martlet.cli.disk;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.martlet.cli.options.HomeOption;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.common.device.Database;
 import org.martlet.common.runtime.Failures;
+import org.martlet.control.cluster.Cluster;
+import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.cluster.ServerFiles;
+import org.martlet.control.health.Votes;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.FastDirectories;
 import org.martlet.control.machine.FastDirectories.Lying;
@@ -40,9 +47,12 @@ final class FastDiskCommand implements Callable<Integer> {
       names = "--lost",
       description = {
         "Give up what lies on an SSD that is missing. Indexes are built again from the disks, and"
-            + " listings from their other replicas."
+            + " listings from their other replicas or from the objects."
       })
   private boolean lost;
+
+  @Option(names = "--force", description = LastCopy.FORCE)
+  private boolean force;
 
   @Mixin private HomeOption homes = new HomeOption();
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -68,6 +78,9 @@ final class FastDiskCommand implements Callable<Integer> {
       throw new UserMistake(
           "no index and no listing is missing. Unmount an SSD that fails first; to leave a sound one, use --none");
     }
+    if (lost && !force) {
+      mustKeepSettings(home, missing);
+    }
     List<Path> before = home.machine().fast();
     if (none || !drives.isEmpty()) {
       FastDirectories.set(home, drives);
@@ -80,7 +93,7 @@ final class FastDiskCommand implements Callable<Integer> {
             database.disk().name(),
             database.database() == Database.INDEX
                 ? "the index is built again from the disk"
-                : "the listings are filled again from their other replicas");
+                : "the listings are filled again, from other replicas or from the objects");
       }
     } else {
       all.forEach(database -> out.println(inWords(database)));
@@ -90,6 +103,23 @@ final class FastDiskCommand implements Callable<Integer> {
     }
     if (!home.machine().fast().isEmpty() && FastDirectories.needsFinalize(home.machine())) {
       out.println("Disks use an SSD only from format 5 on: run martlet finalize first.");
+    }
+  }
+
+  /// All else can be built again. Earlier releases keep no copy of them on the disk.
+  private static void mustKeepSettings(Home home, List<Lying> missing) {
+    if (missing.stream()
+        .anyMatch(
+            one ->
+                one.database() == Database.LISTINGS
+                    && Files.notExists(one.disk().path().resolve(Database.SETTINGS)))) {
+      Cluster cluster = ServerFiles.cluster(home.clusterFile());
+      try (NodeClient client = new NodeClient(cluster, Duration.ofSeconds(30))) {
+        LastCopy.refuse(
+            Votes.ask(cluster, client)
+                .lastListingsOffline()
+                .map(loss -> "the disks have no copy of the buckets' settings, and " + loss));
+      }
     }
   }
 

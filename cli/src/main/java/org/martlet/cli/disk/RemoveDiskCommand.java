@@ -13,6 +13,7 @@ import org.martlet.cli.change.ApiChanges;
 import org.martlet.cli.change.ApplyCommand;
 import org.martlet.cli.status.ApiSource;
 import org.martlet.cli.terminal.Confirmation;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.control.api.ClusterChanges.Act;
 import org.martlet.control.api.ClusterChanges.Wish;
@@ -66,9 +67,15 @@ final class RemoveDiskCommand implements Callable<Integer> {
       description = "The disk's machine, if it is not this one. A proxy then takes the steps.")
   private @Nullable String machine;
 
+  @Option(names = "--force", description = LastCopy.FORCE)
+  private boolean force;
+
   @Override
   public Integer call() {
     Logging.quiet();
+    if (force && (!dead || machine != null)) {
+      throw new UserMistake("--force needs --dead, and works only on the disk's own machine");
+    }
     if (machine != null) {
       throughApi(machine);
     } else if (login.localCluster().isPresent()) {
@@ -106,7 +113,8 @@ final class RemoveDiskCommand implements Callable<Integer> {
           "%s is the last disk of this machine. Add another one first, or remove the machine: martlet cluster remove %s"
               .formatted(bay.name(), member.name()));
     }
-    LayoutStore store = LoneMachine.store(here.cluster(), here.client());
+    LayoutStore usual = LoneMachine.store(here.cluster(), here.client());
+    LayoutStore store = force ? usual.withoutMajority() : usual;
     Layout layout = store.read();
     Member known = layout.member(member.endpoint()).orElse(member);
     Optional<Disk> listed = known.disk(bay.name());
@@ -136,6 +144,9 @@ final class RemoveDiskCommand implements Callable<Integer> {
     if (!yes && Optional.ofNullable(System.console()).filter(Console::isTerminal).isEmpty()) {
       throw new UserMistake("nothing was changed: without a terminal, add --yes");
     }
+    if (dead && !force) {
+      here.mustSeeOtherCopies(bay);
+    }
     if (dead) {
       here.servers().close(bay);
     }
@@ -153,6 +164,9 @@ final class RemoveDiskCommand implements Callable<Integer> {
     List<String> arguments = new ArrayList<>(List.of("--cluster", login.files().path().toString()));
     if (yes) {
       arguments.add("--yes");
+    }
+    if (force) {
+      arguments.add("--force");
     }
     CommandLine own = spec.commandLine();
     CommandLine apply =

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.control.disk.Bay;
@@ -35,6 +36,9 @@ final class ReplaceDiskCommand extends DiskCommand {
   @Option(names = "--no-mount-check", description = ANY_DIRECTORY)
   private boolean anyDirectory;
 
+  @Option(names = "--force", description = LastCopy.FORCE)
+  private boolean force;
+
   @Override
   void run(Workshop here) throws IOException {
     Bay bay = here.bays().called(disk);
@@ -46,7 +50,7 @@ final class ReplaceDiskCommand extends DiskCommand {
     } else if (!stays && holdsData(bay)) {
       throw stillThere(here, bay);
     }
-    here.install(place, Optional.of(bay), anyDirectory);
+    here.install(place, Optional.of(bay), anyDirectory, force);
     if (stays) {
       here.out()
           .println("It works, so it stays. To swap it, first: martlet disk close " + bay.name());

@@ -8,12 +8,14 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.martlet.cli.terminal.LastCopy;
 import org.martlet.control.change.LoneMachine;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.disk.Bay;
 import org.martlet.control.disk.Rings;
+import org.martlet.control.health.Votes;
 import org.martlet.control.layout.Disk;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Member;
@@ -42,7 +44,9 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
   ///
   /// @param instead the bay that it takes; empty for its own
   /// @param anyDirectory whether it need not be a mount point
-  void install(Path given, Optional<Bay> instead, boolean anyDirectory) throws IOException {
+  /// @param force whether an empty disk may replace the last copy of something
+  void install(Path given, Optional<Bay> instead, boolean anyDirectory, boolean force)
+      throws IOException {
     Path directory = given.toAbsolutePath().normalize();
     if (Files.notExists(directory)) {
       throw new UserMistake(
@@ -63,6 +67,11 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
     }
     if (bays instanceof HomeBays own && !empty && instead.isEmpty()) {
       new DiskArrival(own.home(), cluster, client, out).takeIfMoved(directory);
+    }
+    if (empty && !force) {
+      instead
+          .or(bays.all().stream().filter(known -> known.isAt(directory))::findAny)
+          .ifPresent(this::mustSeeOtherCopies);
     }
     Bay bay = bays.take(directory, instead);
     boolean inRings = !ringsOf(bay).all().isEmpty();
@@ -85,6 +94,10 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
           "It gets data when it is in the rings, which are made by hand here: martlet ring-builder"
               + " BUILDER add, rebalance, and martlet ring push.");
     }
+  }
+
+  void mustSeeOtherCopies(Bay bay) {
+    LastCopy.refuse(Votes.ask(cluster, client).lastCopiesOn(bay::is));
   }
 
   private void refill(Bay bay) {

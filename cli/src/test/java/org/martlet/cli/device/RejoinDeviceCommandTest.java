@@ -66,7 +66,7 @@ class RejoinDeviceCommandTest {
 
   @Test
   void discardMovesTheDataAsideAndTheDeviceIsNotRefusedAnyMore() throws IOException {
-    assertThat(rejoin("--discard-stale", d1.toString())).isZero();
+    assertThat(rejoin("--discard-stale", "--force", d1.toString())).isZero();
     assertThat(d1.resolve("volumes")).doesNotExist();
     assertThat(d1.resolve("listings")).doesNotExist();
     assertThat(d1.resolve("device.json")).exists();
@@ -110,7 +110,7 @@ class RejoinDeviceCommandTest {
     for (String lock : List.of("object.lock", "listings/LOCK")) {
       try (DiskLock held = disk.tryLock(d1.resolve(lock)).orElseThrow()) {
         assertThat(held).isNotNull();
-        assertThat(rejoin("--discard-stale", d1.toString())).as(lock).isEqualTo(1);
+        assertThat(rejoin("--discard-stale", "--force", d1.toString())).as(lock).isEqualTo(1);
       }
     }
     assertThat(d1.resolve("volumes/00000001.vol")).exists();

@@ -22,6 +22,7 @@ import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.health.Votes;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Presence;
 import org.martlet.control.operator.UserMistake;
@@ -167,7 +168,8 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
         || !proposal.plan().changes().equals(order.changes())) {
       throw new UserMistake(OVERTAKEN);
     }
-    if (proposal.plan().forecast().lost() > 0) {
+    if (proposal.plan().forecast().lost() > 0
+        || Votes.lastCopiesOnDead(proposal.wished(), cluster, client).isPresent()) {
       throw new UserMistake(
           "This would give up the last replica of some data, which only martlet cluster remove and apply do, on a machine of the cluster.");
     }

@@ -1,6 +1,7 @@
 package org.martlet.control.health;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,10 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
+import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.Member;
+import org.martlet.control.layout.Presence;
+import org.martlet.control.operator.Words;
 
 /// Which devices serve and vote (ADR 25), as their servers said at one moment. A server of an older
 /// release does not tell who votes, and its devices count.
@@ -74,6 +79,74 @@ public final class Votes {
     return quorums.stream()
         .flatMap(quorum -> inForce(quorum).flatMap(ring -> lost(quorum, ring, disk).stream()))
         .findFirst();
+  }
+
+  /// What may be gone for good without some disks, in words; empty if other disks show all of it.
+  public Optional<String> lastCopiesOn(Predicate<RingDevice> disks) {
+    return lastCopiesOn(disks, quorums);
+  }
+
+  private Optional<String> lastCopiesOn(Predicate<RingDevice> disks, List<Quorum> asked) {
+    for (Quorum quorum : asked) {
+      int needed = quorum.of() instanceof Quorum.Of.Fragments coded ? coded.needed() : 1;
+      for (Ring ring : inForce(quorum).toList()) {
+        long bare =
+            IntStream.range(0, ring.partitionCount())
+                .mapToObj(one -> ring.primaries(new PartitionId(one)))
+                .filter(
+                    primaries ->
+                        primaries.stream().anyMatch(disks)
+                            && primaries.stream()
+                                    .filter(other -> !disks.test(other) && votes(other, quorum))
+                                    .count()
+                                < needed)
+                .count();
+        if (bare > 0) {
+          return Optional.of(
+              "%s of the data in the ring %s has %s on other disks that are online and filled"
+                  .formatted(
+                      Words.percent((double) bare / ring.partitionCount()),
+                      quorum.name(),
+                      needed == 1 ? "no replica" : "too few fragments"));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// The same for all disks that do not serve.
+  public Optional<String> lastCopiesOffline() {
+    return lastCopiesOn(this::isOffline);
+  }
+
+  /// The same for listings alone.
+  public Optional<String> lastListingsOffline() {
+    return lastCopiesOn(
+        this::isOffline,
+        quorums.stream().filter(one -> one.of() instanceof Quorum.Of.Listings).toList());
+  }
+
+  private boolean isOffline(RingDevice device) {
+    Report report = reports.get(Quorum.server(device));
+    return report == null || !report.serves(device.device());
+  }
+
+  /// The same for the disks that a layout gives up. Blocks if there are any.
+  public static Optional<String> lastCopiesOnDead(
+      Layout layout, Cluster cluster, NodeClient client) {
+    Set<String> dead = new HashSet<>();
+    for (Member member : layout.members()) {
+      member.disks().stream()
+          .filter(
+              disk -> member.presenceOf(disk) == Presence.LOST && layout.isInRings(member, disk))
+          .forEach(
+              disk ->
+                  layout.serversOf(member).forEach(server -> dead.add(server + "/" + disk.name())));
+    }
+    return dead.isEmpty()
+        ? Optional.empty()
+        : ask(cluster, client)
+            .lastCopiesOn(device -> dead.contains(Quorum.server(device) + "/" + device.device()));
   }
 
   /// While records move, requests need a majority by each ring. A fragment counts in its new place.

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import org.martlet.cli.change.ApplyCommand;
 import org.martlet.cli.change.PlaceCommand;
 import org.martlet.cli.change.RemoveCommand;
 import org.martlet.cli.change.ShowCommand;
+import org.martlet.cli.device.RejoinDeviceCommand;
 import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.ring.RingCommand;
 import org.martlet.cli.status.ReplicationCommand;
@@ -367,6 +369,44 @@ class ClusterChangesIT {
     assertThatThrownBy(() -> console.mark(dropping)).hasMessageContaining("last replica");
     assertThatThrownBy(() -> console.apply(dropping, "ann")).hasMessageContaining("last replica");
     assertThat(only.copy().revision()).isEqualTo(dropping.revision());
+  }
+
+  @Test
+  void commandsGiveUpTheLastReplicaOnlyByForce() throws Exception {
+    TestMachine only = started(TestMachine.first(root, 1));
+    Path directory = only.home.machine().paths().getFirst();
+    assertThat(disk(only, new StringWriter(), "close", "d1", "--force")).isEmpty();
+    assertThat(only.run(new RejoinDeviceCommand(), "--discard-stale", directory.toString()))
+        .contains("last copy: 100", "--force");
+    assertThat(directory.resolve("volumes")).exists();
+
+    Files.move(directory, root.resolve("unmounted"));
+    Files.createDirectory(directory);
+    for (String command : List.of("replace", "add")) {
+      assertThat(disk(only, new StringWriter(), command, "d1", "--no-mount-check"))
+          .contains("last copy");
+    }
+    assertThat(directory).isEmptyDirectory();
+    assertThat(disk(only, new StringWriter(), "replace", "d1", "--force", "--no-mount-check"))
+        .isEmpty();
+  }
+
+  @Test
+  void aDeadDiskWithLastReplicasLeavesOnlyByForce() throws Exception {
+    TestMachine only = started(TestMachine.first(root, 2));
+    only.run(new ApplyCommand(), "--replicas=1", "--yes");
+    String dead = objects(only.copy()).primaries(new PartitionId(0)).getFirst().device();
+    assertThat(disk(only, new StringWriter(), "close", dead, "--force")).isEmpty();
+
+    assertThat(disk(only, new StringWriter(), "remove", dead, "--dead", "--yes"))
+        .contains("--force");
+    only.run(new RemoveCommand(), only.address(), "--disk", dead, "--dead", "--force");
+    assertThat(only.run(new ApplyCommand(), "--yes")).contains("--force");
+    assertThat(objects(only.copy()).devices()).hasSize(2);
+
+    assertThat(disk(only, new StringWriter(), "remove", dead, "--dead", "--yes", "--force"))
+        .isEmpty();
+    assertThat(objects(only.copy()).devices()).hasSize(1);
   }
 
   private static ClusterChanges.Order seen(ConsoleChanges console, Optional<Wish> wish)
