@@ -25,7 +25,7 @@ import org.martlet.storageservice.container.ListingPart;
 ///
 /// @param pages show hashes as they are stored, and so need no key
 /// @param archives finds the archive that counts as a part of a bucket
-record ClusterCatalog(
+public record ClusterCatalog(
     AccountDirectory directory,
     ListingPages pages,
     String transaction,
@@ -34,7 +34,7 @@ record ClusterCatalog(
   private static final ListingPart PAGE = ListingPart.first(500);
   private static final ListingPart SHORT_PAGE = ListingPart.first(20);
 
-  ClusterCatalog(
+  public ClusterCatalog(
       StorageCluster cluster,
       String transaction,
       Function<ObjectPath, Optional<Archive>> archives) {

@@ -36,7 +36,7 @@ public record JobStore(SmallObjects objects, String name, Supplier<Optional<Inst
   }
 
   /// The same for a job of any kind.
-  static <J> Optional<J> update(StoredDocument<J> job, StoredDocument.Change<J> change)
+  public static <J> Optional<J> update(StoredDocument<J> job, StoredDocument.Change<J> change)
       throws InterruptedException {
     return job.update(
         ATTEMPTS, () -> Failure.unavailable("others keep changing the job's record"), change);

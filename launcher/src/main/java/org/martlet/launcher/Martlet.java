@@ -27,6 +27,7 @@ import org.martlet.cli.salvage.SalvageCommand;
 import org.martlet.cli.segments.SegmentsCommand;
 import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.FinalizeCommand;
+import org.martlet.cli.status.FsckCommand;
 import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.LogLevelCommand;
@@ -182,6 +183,7 @@ public final class Martlet implements Runnable {
         CommandGroup.of(
             "Maintain",
             new JobsCommand(),
+            new FsckCommand(Platform.system()),
             new ReplicationCommand(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),

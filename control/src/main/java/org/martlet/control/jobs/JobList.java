@@ -16,12 +16,17 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.martlet.common.fsck.Fsck;
+import org.martlet.common.fsck.FsckOrder;
+import org.martlet.common.fsck.FsckReport;
+import org.martlet.common.http.QueryString;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.AccountNames;
+import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,6 +87,19 @@ public final class JobList {
 
   MirrorOverview mirrors() throws InterruptedException {
     return mirrors.overview(accounts::shown);
+  }
+
+  /// See [JobsPage#FSCK].
+  FsckReport fsck(boolean starts, QueryString query) throws InterruptedException {
+    if (!(kinds.get(Fsck.KIND) instanceof Fsck checks)) {
+      throw Failure.unavailable("this process has no proxy");
+    }
+    FsckOrder order = FsckOrder.parse(query).renamed(accounts::stored);
+    if (starts && "true".equals(query.get("reopen"))) {
+      checks.reopen(
+          order.scope().orElseThrow(() -> new IllegalArgumentException("name the bucket")));
+    }
+    return (starts ? checks.start(order) : checks.report(order)).renamed(accounts::shown);
   }
 
   private static long left(JobStatus job) {

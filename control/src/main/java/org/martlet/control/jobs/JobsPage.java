@@ -34,6 +34,9 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
   /// The overview of its mirrors, from a process that answers [#STORED].
   public static final String MIRRORS = PATH + "/mirrors";
 
+  /// The report of a check, from such a process. A POST begins one.
+  public static final String FSCK = PATH + "/fsck";
+
   /// Not 404, which a server without this page answers.
   public static final int NO_SUCH_NAME = 410;
 
@@ -71,8 +74,9 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
       return false;
     }
     return request.method().equals("GET")
-        ? List.of(PATH, STORED, MIRRORS).contains(request.rawPath())
-        : request.method().equals("POST") && act(request).isPresent();
+        ? List.of(PATH, STORED, MIRRORS, FSCK).contains(request.rawPath())
+        : request.method().equals("POST")
+            && (act(request).isPresent() || request.rawPath().equals(FSCK));
   }
 
   private static Optional<Steering.Act> act(Request request) {
@@ -85,6 +89,10 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
     try {
       if (request.rawPath().equals(MIRRORS)) {
         return Response.json(list.mirrors());
+      }
+      if (request.rawPath().equals(FSCK)) {
+        return Response.json(
+            list.fsck(request.method().equals("POST"), QueryString.parse(request.rawQuery())));
       }
       Optional<Steering.Act> act = act(request);
       if (act.isEmpty()) {

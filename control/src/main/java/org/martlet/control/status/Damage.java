@@ -21,14 +21,18 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.status.StorageNodes.Question;
 
-/// The loss records of a cluster's devices.
+/// What a cluster's devices have lost.
 ///
 /// @param lost the names of versions that a majority of their primaries has lost; not of all, if a
 ///     device has more than [LossReport#MAX_VERSIONS]
 /// @param unrepaired by `address device`, how many other loss records it has
 /// @param explained the devices, in the same form, on which all damage has left such records
-public record Damage(List<String> lost, Map<String, Long> unrepaired, Set<String> explained) {
-  public static final Damage NONE = new Damage(List.of(), Map.of(), Set.of());
+public record Damage(
+    List<String> lost,
+    Map<String, Long> unrepaired,
+    Set<String> explained,
+    boolean hasClosedBuckets) {
+  public static final Damage NONE = new Damage(List.of(), Map.of(), Set.of(), false);
 
   private record Key(int policy, String hash, String id) {}
 
@@ -72,7 +76,13 @@ public record Damage(List<String> lost, Map<String, Long> unrepaired, Set<String
               }
             });
     unrepaired.values().removeIf(count -> count <= 0);
-    return new Damage(List.copyOf(lost), unrepaired, explained);
+    return new Damage(
+        List.copyOf(lost),
+        unrepaired,
+        explained,
+        nodes.cluster().containerRing().current().devices().stream()
+            .anyMatch(
+                device -> survey.deviceOf(device).map(DevicesReport.Device::closed).isPresent()));
   }
 
   private static Multimap<Key, Holder> holders(StorageNodes nodes, Map<Question, String> asked) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.recon.DevicesReport;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
 import org.martlet.control.recon.NodeReport;
@@ -39,7 +40,10 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
 
     Optional<ListingDevice> brokenListings() {
       return listings.stream()
-          .filter(device -> !Set.of("online", "opening", "unknown").contains(device.state()))
+          .filter(
+              device ->
+                  !Set.of("online", "opening", "unknown", DevicesReport.Device.REBUILDING)
+                      .contains(device.state()))
           .findFirst();
     }
 
@@ -80,8 +84,41 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
       }
     }
     shortages(shortages);
+    lostListings();
     withoutVote();
     sharedFileSystems();
+  }
+
+  private void lostListings() {
+    List<Disk> lost =
+        disks().stream()
+            .filter(
+                disk ->
+                    disk.listings().stream()
+                        .anyMatch(device -> device.state().equals(DevicesReport.Device.REBUILDING)))
+            .toList();
+    if (!lost.isEmpty()) {
+      found.hinder();
+      lost.forEach(
+          disk -> disk.listings().forEach(device -> found.ail(device.node(), device.device())));
+      found.add(
+          Problem.LISTINGS_REBUILDING,
+          Level.CRITICAL,
+          Findings.some(lost.stream().map(Disk::about).toList()),
+          "listings were lost, and are being rebuilt from the objects; until then, requests can get 503",
+          Remedy.of(
+              "bring back the machines and disks that are away, or replace those that are dead, and wait; the servers' logs show the progress"));
+    }
+    if (clues.damage().hasClosedBuckets()) {
+      found.add(
+          Problem.BUCKETS_CLOSED,
+          Level.CRITICAL,
+          "buckets",
+          "some have lost their settings, so clients get 503 for them",
+          Remedy.anywhere(
+              "bring back the disks and SSDs that are away. If none has the settings, open each bucket with martlet fsck BUCKET --reopen. This names them",
+              "martlet fsck"));
+    }
   }
 
   /// Only a note: a cluster for trying has one disk on purpose.
@@ -422,7 +459,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
             disk,
             "%d corrupt listing databases were moved aside, to listings.corrupt-…"
                 .formatted(movedAside),
-            "nothing to do: replication fills the new database, and the first start after 30 days removes the corrupt ones");
+            "nothing to do: the new database is filled from other replicas or from the objects, and the first start after 30 days removes the corrupt ones");
   }
 
   private static Optional<Symptom> damage(Disk disk) {

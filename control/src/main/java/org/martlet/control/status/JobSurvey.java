@@ -16,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.martlet.common.fsck.Fsck;
+import org.martlet.common.fsck.FsckReport;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.JobStatus.Control;
@@ -121,13 +123,13 @@ public final class JobSurvey {
         .orElse(MirrorOverview.unknown(NO_PROXY));
   }
 
-  /// The jobs that are not complete, and paused services.
+  /// The jobs that are not complete, the last check of the cluster, and paused services.
   List<Line> notable() {
     return list().jobs().stream()
         .filter(
             line ->
                 line.servers().isEmpty()
-                    ? line.job().state() != State.DONE
+                    ? line.job().state() != State.DONE || line.job().name().equals(Fsck.KIND)
                     : line.job().state() == State.PAUSED || tellsOfDeadDisks(line.job()))
         .toList();
   }
@@ -248,18 +250,28 @@ public final class JobSurvey {
         alike.stream().map(local -> local.server().toString()).toList());
   }
 
+  /// See [JobsPage#FSCK].
+  ///
+  /// @throws IllegalArgumentException if it is refused
+  public FsckReport fsck(String method, String query) throws IOException {
+    return askTeller(method, JobsPage.FSCK + "?" + query, FsckReport.class);
+  }
+
   private List<JobStatus> askTeller(String method, String target) throws IOException {
+    return askTeller(method, target, JobsPage.Report.class).jobs();
+  }
+
+  private <T> T askTeller(String method, String target, Class<T> type) throws IOException {
     Endpoint server = teller.orElseThrow(() -> new IOException(NO_PROXY));
-    StorageNodes.Reply<JobsPage.Report> reply =
+    StorageNodes.Reply<T> reply =
         Objects.requireNonNull(
-            nodes.ask(List.of(server), method, target, strict(JobsPage.Report.class)).get(server));
+            nodes.ask(List.of(server), method, target, strict(type)).get(server));
     if (reply.status() == JobsPage.NO_SUCH_NAME || reply.status() == 400) {
       throw new IllegalArgumentException(
           String.valueOf(reply.fault()).replaceFirst("^it answers [0-9]+: ", ""));
     }
     return Optional.ofNullable(reply.message())
-        .orElseThrow(() -> new IOException(server + ": " + reply.fault()))
-        .jobs();
+        .orElseThrow(() -> new IOException(server + ": " + reply.fault()));
   }
 
   /// Steers a job, or a service on all its servers.

@@ -3,6 +3,7 @@ package org.martlet.control.status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.martlet.common.fsck.Fsck;
 import org.martlet.common.job.JobStatus;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
@@ -18,6 +19,10 @@ final class JobWarnings {
   private JobWarnings() {}
 
   static void find(List<Line> lines, Findings found) {
+    lines.stream()
+        .map(Line::job)
+        .filter(job -> job.kind().equals(Fsck.KIND) && job.progress().errors() > 0)
+        .forEach(job -> addDamage(job, found));
     lines.stream()
         .filter(line -> !line.servers().isEmpty())
         .filter(line -> !line.job().name().equals(JobStatus.REPLICATION))
@@ -52,7 +57,7 @@ final class JobWarnings {
           about,
           job.name() + " is paused",
           Remedy.anywhere("unless the pause is still wanted, end it", resume));
-    } else if (job.state() == JobStatus.State.FAILED) {
+    } else if (job.state() == JobStatus.State.FAILED && !job.kind().equals(Fsck.KIND)) {
       found.add(
           Problem.JOB_FAILED,
           level,
@@ -61,6 +66,21 @@ final class JobWarnings {
               .formatted(job.name(), Words.count(job.progress().errors()), job.note()),
           Remedy.anywhere("the proxies' logs name all. Remove the cause, and try again", resume));
     }
+  }
+
+  private static void addDamage(JobStatus check, Findings found) {
+    String bucket = check.name().substring(Fsck.KIND.length());
+    String command = bucket.isEmpty() ? "martlet fsck" : "martlet fsck " + quoted(bucket);
+    found.add(
+        Problem.FSCK_DAMAGE,
+        Level.CRITICAL,
+        "objects",
+        "%s has found damage in %s places: %s"
+            .formatted(check.name(), Words.count(check.progress().errors()), check.note()),
+        Remedy.anywhere(
+            command
+                + " --last names them. Store lost versions again, or delete them. Then check again, which also mends the listings",
+            command + " --repair"));
   }
 
   /// For a shell: tenants choose the names of buckets.

@@ -25,7 +25,14 @@ import tools.jackson.core.JacksonException;
 record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   private static final List<String> ACCOUNTS =
       List.of(
-          ".users", ".inventories", ".encryption", ".moves", ".imports", ".mirrors", ".restores");
+          ".users",
+          ".inventories",
+          ".encryption",
+          ".moves",
+          ".imports",
+          ".mirrors",
+          ".restores",
+          ".fsck");
   private static final int MAX_CONTAINERS = 10;
   private static final int MAX_BYTES = 64 << 10;
 

@@ -120,6 +120,7 @@ final class ChaosRun {
         breakThings(faults, schedule);
         checker.tell("pause");
         check(cluster.backend(), checker, stage);
+        cluster.machines().getFirst().run("fsck");
       } catch (AssertionError e) {
         problems.add("round " + rounds + ": " + e.getMessage());
       }

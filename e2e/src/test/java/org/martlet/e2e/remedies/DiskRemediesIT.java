@@ -276,6 +276,24 @@ class DiskRemediesIT extends RemedyCase {
   }
 
   @Test
+  @Cures({Problem.LISTINGS_REBUILDING, Problem.BUCKETS_CLOSED, Problem.FSCK_DAMAGE})
+  void lostListingsAreRebuiltAndTheirBucketIsReopened() throws IOException {
+    for (Disk each : machine.disks()) {
+      machine.must(new DiskCommands(), "close", each.name(), "--force");
+      machine.paste("cd " + each.directory() + " && rm -r listings settings.log");
+    }
+    machine.run(new DiskCommands(), "add", disk.name());
+    site.await(Problem.LISTINGS_REBUILDING).says("bring back");
+    machine.disks().forEach(each -> machine.run(new DiskCommands(), "add", each.name()));
+
+    Warning closed = site.await(Problem.BUCKETS_CLOSED);
+    assertThat(machine.paste("! " + closed.json().path("command").asString()))
+        .contains("bucket_closed: /main/" + Site.BUCKET);
+    machine.paste(closed.command("martlet fsck").replace("BUCKET", Site.BUCKET));
+    site.await(Problem.FSCK_DAMAGE).runCommand();
+  }
+
+  @Test
   @Cures({DISK_FILLS_UP, DISK_NEARLY_FULL, DISK_FULL})
   void spaceIsFreed() throws IOException {
     Map<Problem, Long> free =

@@ -126,6 +126,7 @@ class RollingUpgradeIT {
       }
       awaitProgress(loads);
       checkData(last);
+      last.must("fsck", "--bytes");
       for (Load load : loads) {
         load.check(last);
       }

@@ -4,9 +4,11 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.fsck.Fsck;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.BucketMoves;
 import org.martlet.jobs.EncryptionJob;
+import org.martlet.jobs.fsck.FsckJobs;
 import org.martlet.jobs.imports.ImportJobs;
 import org.martlet.jobs.mirror.MirrorJobs;
 import org.martlet.jobs.restore.RestoreJobs;
@@ -21,7 +23,8 @@ public record Jobs(
     BucketMoves moves,
     ImportJobs imports,
     RestoreJobs restores,
-    MirrorJobs mirrors)
+    MirrorJobs mirrors,
+    FsckJobs fsck)
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
@@ -50,7 +53,8 @@ public record Jobs(
         moves,
         ImportJobs.over(service),
         RestoreJobs.over(service),
-        MirrorJobs.over(service));
+        MirrorJobs.over(service),
+        new FsckJobs(service));
   }
 
   /// Has this process take part in the jobs that rewrite or import objects.
@@ -62,6 +66,7 @@ public record Jobs(
     imports.resume(share);
     restores.resume(share);
     mirrors.resume(share);
+    fsck.resume(share);
   }
 
   /// For the operators' list, by their kind.
@@ -76,7 +81,9 @@ public record Jobs(
         RestoreJobs.KIND,
         restores,
         MirrorJobs.KIND,
-        mirrors);
+        mirrors,
+        Fsck.KIND,
+        fsck);
   }
 
   @Override
@@ -86,5 +93,6 @@ public record Jobs(
     imports.close();
     restores.close();
     mirrors.close();
+    fsck.close();
   }
 }

@@ -62,6 +62,7 @@ class CoverageIT {
 
   private final List<Call> calls = new ArrayList<>();
   private final List<Loop> loops = new ArrayList<>();
+  private final List<String> steps = new ArrayList<>();
 
   /// On a slow host, a request may get 503. Then a further tour has to show that it is reached.
   @BeforeAll
@@ -73,6 +74,7 @@ class CoverageIT {
       if (!tour.hasTimedOut()) {
         calls.addAll(tour.calls());
         loops.addAll(tour.loops());
+        steps.addAll(tour.script);
         if (!tour.hasMetServerErrors()) {
           return;
         }
@@ -106,6 +108,8 @@ class CoverageIT {
 
     assertThat(Jobs.class.getRecordComponents())
         .filteredOn(kind -> StoredJobs.class.isAssignableFrom(kind.getType()))
+        // Its step is a command.
+        .filteredOn(kind -> !steps.contains(kind.getName() + " with=--bytes"))
         .isNotEmpty()
         .allSatisfy(kind -> assertAcknowledged(Call.Api.ADMIN, starts, kind.getName()));
   }

@@ -3,7 +3,6 @@ package org.martlet.storageservice.large;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -112,7 +111,7 @@ public record ContentEncrypter(
         return Optional.empty();
       }
       List<ContentStorage> all = new ArrayList<>();
-      for (ObjectPath name : names(manifest)) {
+      for (ObjectPath name : ManifestNames.pathsIn(manifest)) {
         segment(name, depth).ifPresent(all::add);
       }
       Optional<String> shown = ContentStorage.text(ContentStorage.encryptionOf(manifest));
@@ -120,16 +119,6 @@ public record ContentEncrypter(
           .reduce(ContentStorage::and)
           .flatMap(storage -> ContentStorage.text(storage.encryption()))
           .filter(text -> !shown.equals(Optional.of(text)));
-    }
-
-    private static Set<ObjectPath> names(Found manifest) {
-      String own = manifest.path().account();
-      String account =
-          Attributes.isMadeOfParts(manifest.attributes()) ? UploadNames.account(own) : own;
-      Set<ObjectPath> names = new LinkedHashSet<>();
-      ManifestNames.readWithoutKeys(
-          manifest, name -> names.add(ObjectPath.object(account, name.container(), name.object())));
-      return names;
     }
 
     private void listed(SegmentListing listing, int depth) throws InterruptedException {

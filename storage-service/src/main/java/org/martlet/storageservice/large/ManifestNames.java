@@ -3,17 +3,21 @@ package org.martlet.storageservice.large;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.martlet.common.http.BlockingBody;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ManifestAppendix;
 import org.martlet.common.protocol.SegmentNames;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Found;
 
 /// Reads the names in the stored manifest of a static large object. Without the key of an encrypted
 /// one, it goes by its [ManifestAppendix].
-final class ManifestNames {
+public final class ManifestNames {
   private ManifestNames() {}
 
   /// @param manifest its body is read to the end, or closed
@@ -25,8 +29,16 @@ final class ManifestNames {
   }
 
   /// The same below [StaticLargeObjects], where the manifest of an upload names its parts, too.
-  static void readWithoutKeys(Found manifest, Consumer<SegmentNames.Name> to) {
-    readList(manifest, manifest.isEncrypted(), to);
+  public static Set<ObjectPath> pathsIn(Found manifest) {
+    String own = manifest.path().account();
+    String account =
+        Attributes.isMadeOfParts(manifest.attributes()) ? UploadNames.account(own) : own;
+    Set<ObjectPath> names = new LinkedHashSet<>();
+    readList(
+        manifest,
+        manifest.isEncrypted(),
+        name -> names.add(ObjectPath.object(account, name.container(), name.object())));
+    return names;
   }
 
   private static void readList(Found manifest, boolean isAppendix, Consumer<SegmentNames.Name> to) {

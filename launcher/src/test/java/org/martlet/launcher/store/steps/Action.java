@@ -46,6 +46,8 @@ enum Action {
   START(Role.FAULT, Feature.RESTARTS, 3, stage -> stage.faults::start),
   WIPE(Role.FAULT, Feature.DAMAGE, 2, stage -> stage.faults::wipe),
   FLIP(Role.FAULT, Feature.DAMAGE, 2, stage -> stage.faults::flip),
+  LOSE_LISTINGS(Role.FAULT, Feature.LISTINGS, 1, stage -> stage.faults::loseListings),
+  FSCK(Role.WORK, Feature.LISTINGS, 3, stage -> stage.health::fsck),
   REPAIR(Role.OTHER, Feature.DAMAGE, 1, stage -> stage.health::repair),
   SKEW(Role.FAULT, Feature.SKEW, 3, stage -> stage.faults::skew),
   CHANGE_RING(Role.FAULT, Feature.RINGS, 3, stage -> stage.faults::changeRing),

@@ -20,7 +20,7 @@ record Ending(Stage stage) {
   /// year".
   private static final Pattern KEPT =
       Pattern.compile(
-          "/\\.(cluster|users|encryption"
+          "/\\.(cluster|users|encryption|fsck"
               + "|mirrors/queues/census|mirrors/gaps/all|restores/jobs/choices).*");
 
   /// Heals, lets 40 days pass, and reads everything again.
@@ -31,6 +31,7 @@ record Ending(Stage stage) {
     stage.mirror.finish();
     stage.comparison.all(Comparison.Rigour.SETTLED);
     stage.uploads.checkNoSpareParts(leftovers());
+    stage.health.check("--bytes");
     new Salvaging(stage).compare();
   }
 

@@ -27,6 +27,7 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.store.model.Content;
+import org.martlet.launcher.store.world.ListingDamage;
 import org.martlet.launcher.store.world.Machine;
 
 /// Steps that break something, or change the rings.
@@ -111,6 +112,24 @@ final class Faults {
     if (isCut) {
       stage.comparison.read(step);
     }
+  }
+
+  /// Deletes or damages the listing databases of all disks, or of some.
+  void loseListings(Step step) throws IOException {
+    ListingDamage how =
+        Step.constant(ListingDamage.class, step.pick("how", "deleted", "table", "log", "manifest"));
+    int spared = step.number("spared", 0, 0, 1, 2);
+    heal(step);
+    stage.site.machines.forEach(this::stop);
+    for (Path disk :
+        stage.site.machines.stream()
+            .flatMap(machine -> machine.disks.stream())
+            .skip(spared)
+            .toList()) {
+      how.hit(disk);
+    }
+    startAll();
+    stage.health.awaitListings();
   }
 
   /// Flips a bit in one of the last bodies of a disk.

@@ -25,5 +25,6 @@ public enum Feature {
   DAMAGE,
   RINGS,
   SKEW,
-  WEEKS
+  WEEKS,
+  LISTINGS
 }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Violation;
+import org.martlet.launcher.store.world.Checked;
 import org.martlet.launcher.store.world.Machine;
 import org.martlet.launcher.store.world.World;
 
@@ -58,6 +59,30 @@ record Health(Stage stage) {
         () -> !stage.faults.isPending());
     stage.faults.healthy();
     stage.comparison.all(Comparison.Rigour.READABLE);
+  }
+
+  /// No step takes the last copy of anything, so all damage that it reports is a fault.
+  void fsck(Step step) {
+    Skipped.unless(stage.site.isConnected() && !stage.services.isHeld());
+    check(step.pick("with", "--json", "--bytes"));
+  }
+
+  void check(String option) {
+    Checked checked = Checked.by(stage.world, stage.site, option);
+    Violation.unless(checked.code() != 1, "fsck finds no damage", checked);
+    if (checked.code() != 0) {
+      throw new World.TimedOut("fsck: " + checked);
+    }
+  }
+
+  /// Until no device waits for its listings.
+  void awaitListings() {
+    long begun = System.nanoTime();
+    do {
+      World.checkPatience("the rebuild of listings", begun);
+      stage.services.run(Service.REBUILDER, stage.machines());
+    } while (!stage.site.first().status().listingDevices().stream()
+        .allMatch(device -> device.state().equals("online")));
   }
 
   /// A new disk votes after a pass that has reached all its peers.

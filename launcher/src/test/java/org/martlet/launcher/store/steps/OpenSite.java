@@ -11,9 +11,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.martlet.control.status.ClusterStatus;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
+import org.martlet.launcher.store.world.Checked;
 import org.martlet.launcher.store.world.Machine;
 import org.martlet.launcher.store.world.Site;
 import org.martlet.launcher.store.world.World;
@@ -100,6 +102,22 @@ public final class OpenSite {
 
   public void start() throws IOException {
     stage.faults.startAll();
+  }
+
+  public void awaitListings() {
+    stage.health.awaitListings();
+  }
+
+  public Checked fsck(String... options) {
+    return Checked.by(stage.world, site, options);
+  }
+
+  /// The warnings of `martlet status` but for notes, each as `KIND problem`.
+  public List<String> complaints() {
+    return site.first().status().warnings().stream()
+        .filter(one -> one.level() != ClusterStatus.Level.NOTE)
+        .map(one -> one.kind() + " " + one.problem())
+        .toList();
   }
 
   public List<Path> disks() {

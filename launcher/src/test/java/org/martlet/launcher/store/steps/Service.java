@@ -30,7 +30,9 @@ public enum Service {
   MOVE_JOB("move-bodies", Feature.ERASURE, Trap.Sender.JOB),
   RESTORE_JOB("restore", Feature.RESTORE, Trap.Sender.JOB),
   IMPORT_JOB("import", Feature.IMPORT, Trap.Sender.JOB),
-  MIRROR_JOB("mirror", Feature.MIRROR, Trap.Sender.JOB);
+  MIRROR_JOB("mirror", Feature.MIRROR, Trap.Sender.JOB),
+  REBUILDER("listing-rebuilder", Feature.LISTINGS, Trap.Sender.REPAIR),
+  FSCK_JOB("fsck", Feature.LISTINGS, Trap.Sender.SERVICE);
 
   private final Pattern names;
   final Feature feature;

@@ -149,7 +149,8 @@ public final class Machine {
     }
   }
 
-  void launch() throws IOException {
+  /// Does not wait until it is ready.
+  public void launch() throws IOException {
     timing.loops.clear();
     Running running = new Running();
     try {

@@ -32,6 +32,7 @@ public final class Network {
 
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Set<Relay> running = ConcurrentHashMap.newKeySet();
+  private final AtomicLong requests = new AtomicLong();
   private final AtomicLong writes = new AtomicLong();
   private final AtomicLong faults = new AtomicLong();
   private final AtomicLong removals = new AtomicLong();
@@ -92,6 +93,10 @@ public final class Network {
     Optional<Trap> last = trap();
     trap = null;
     last.ifPresent(one -> one.release(Integer.MAX_VALUE));
+  }
+
+  public long requests() {
+    return requests.get();
   }
 
   /// How many requests have failed or were delayed.
@@ -216,6 +221,7 @@ public final class Network {
       }
       lastActive = System.nanoTime();
       running.add(this);
+      requests.incrementAndGet();
       if (!isRead(request) && !ROUTINE.matcher(request.target()).find()) {
         writes.incrementAndGet();
       }
