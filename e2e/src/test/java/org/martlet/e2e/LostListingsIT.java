@@ -71,6 +71,12 @@ class LostListingsIT {
       }
       server.kill();
     }
+    // A server keeps an only replica off the SSD. In a cluster, it would lie here.
+    String base =
+        Files.readString(work.resolve("disk/index.place")).strip().replace(".index.", ".listings.");
+    Files.move(
+        work.resolve("disk/listings"), Files.createDirectory(Path.of(base)).resolve("listings"));
+    Files.writeString(work.resolve("disk/listings.place"), base);
     Files.move(work.resolve("ssd"), work.resolve("away"));
   }
 
@@ -93,6 +99,7 @@ class LostListingsIT {
   void allComesBackFromTheDisk() {
     run(0, "disk fast --none --lost");
     try (MartletProcess server = serve()) {
+      server.await(REBUILT);
       server.await(READY);
       assertWhole();
       assertThat(run(0, "status")).containsPattern("fsck .*done");

@@ -293,28 +293,30 @@ public final class PlainWriter {
       }
 
       /// Another clock would make a second version. The first one is safe once a majority has it: a
-/// conditional write that has not seen it would have left a fence.
-private void keepClock(Claim claim) throws InterruptedException {
-  if (claim.isSettled()) {
-    // The devices tell the row for the listing.
-    change = change.withTentative(false).withHeedsPromises(false);
-    last = attempt(body, Optional.of(last.perhapsRead()));
-  } else {
-    cluster.exclusiveWrites().writeBack(claim, target.request(ExclusiveWriter.LOOK.at(claim.at())));
-  }
-}
+      /// conditional write that has not seen it would have left a fence.
+      private void keepClock(Claim claim) throws InterruptedException {
+        if (claim.isSettled()) {
+          // The devices tell the row for the listing.
+          change = change.withTentative(false).withHeedsPromises(false);
+          last = attempt(body, Optional.of(last.perhapsRead()));
+        } else {
+          cluster
+              .exclusiveWrites()
+              .writeBack(claim, target.request(ExclusiveWriter.LOOK.at(claim.at())));
+        }
+      }
 
-/// @return false if another claim would tell no more
+      /// @return false if another claim would tell no more
       private boolean goOn(Claim claim) throws InterruptedException {
         Timestamp sent = at();
         Timestamp seen = claim.seen();
         if (seen.equals(sent)) {
           found.add(seen);
- if (change.command().addsVersion() && !claim.earlierFence().overtakes(sent)) {
-   keepClock(claim);
-   return true;
- }
-}
+          if (change.command().addsVersion() && !claim.earlierFence().overtakes(sent)) {
+            keepClock(claim);
+            return true;
+          }
+        }
         if (found.contains(seen) || (found.isEmpty() ? sent : found.first()).isAfter(seen)) {
           // Nothing has come after it, and the promise lets nothing in before its new clock.
           change = change.withClock(claim.at()).withTentative(false);

@@ -20,7 +20,9 @@ class ListingDatabaseIT {
   private Instant now = Instant.parse("2026-12-24T10:00:00Z");
 
   private void start() throws IOException {
-    new ListingDatabase(DISK, new InMemoryKeyValues(new PowerSwitch()), () -> now).tidy(device);
+    var files = new ListingDatabase(DISK, new InMemoryKeyValues(new PowerSwitch()), () -> now);
+    files.open(device, ManifestSeal.NONE);
+    files.tidy(device);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
+import org.martlet.common.disk.PowerLoss;
 import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.kv.CountedKeyValues;
 import org.martlet.common.kv.InMemoryKeyValues;
@@ -121,7 +122,11 @@ public final class Listings implements AutoCloseable {
   /// What a power loss leaves, with the power on again.
   public Listings afterPowerLoss(CrashChoice choice) throws IOException {
     power.cut();
-    store.close();
+    try {
+      store.close();
+    } catch (PowerLoss expected) {
+      // Its threads have ended, but it cannot seal its copy of the settings.
+    }
     PowerSwitch again = new PowerSwitch();
     return new Listings(again, disk.crash(choice, again), databases.crash(choice, again), now);
   }

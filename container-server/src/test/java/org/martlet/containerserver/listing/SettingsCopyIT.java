@@ -85,6 +85,18 @@ class SettingsCopyIT {
     }
   }
 
+  @Test
+  void anOldCorruptDatabaseStaysWhileTheListingsAreLost() throws Exception {
+    Path aside = Files.createDirectory(device.resolve("listings.corrupt-1000"));
+    open().close();
+    try (ListingStore store = open()) {
+      assertThat(aside).exists();
+      store.loss().clear();
+    }
+    open().close();
+    assertThat(aside).doesNotExist();
+  }
+
   /// An earlier release changes the database alone.
   @Test
   void aCopyThatHasMissedChangesIsWrittenAnew() throws Exception {

@@ -140,7 +140,7 @@ class DatabaseMoveTest {
         .hasMessageContainingAll("/first", "martlet disk fast --lost");
 
     LISTINGS.giveUp(disk, DEVICE);
-    assertThat(database(disk)).isEmpty();
+    assertThat(database(disk)).containsOnlyKeys(Path.of("listings.former-place"));
   }
 
   @Test

@@ -283,31 +283,31 @@ class PlainWritesIT {
   }
 
   @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aVersionThatOneTookAndOneRefusedIsStoredOnce(boolean isMarker) throws Exception {
-  store(ALL, put(Versioning.ON, "old").at(ahead(-50)));
-  DeviceCommand command = isMarker ? new Delete(Versioning.ON) : put(Versioning.ON, "plain");
-  Write write = writer(4).above(Timestamp.ZERO, name, command);
-  store(List.of(1, 2), CLAIM.at(ahead(50)));
-  devices.away.add(2);
-  assertThat(write.send(Body::empty).status()).isEqualTo(write.done());
-  assertThat(textWithout(0)).isEqualTo(isMarker ? null : "plain");
-  assertThat(send(new DeleteVersion(new VersionId(write.at())))).isEqualTo(204);
-  assertThat(textWithout(2)).isEqualTo("old");
-}
+  @ValueSource(booleans = {false, true})
+  void aVersionThatOneTookAndOneRefusedIsStoredOnce(boolean isMarker) throws Exception {
+    store(ALL, put(Versioning.ON, "old").at(ahead(-50)));
+    DeviceCommand command = isMarker ? new Delete(Versioning.ON) : put(Versioning.ON, "plain");
+    Write write = writer(4).above(Timestamp.ZERO, name, command);
+    store(List.of(1, 2), CLAIM.at(ahead(50)));
+    devices.away.add(2);
+    assertThat(write.send(Body::empty).status()).isEqualTo(write.done());
+    assertThat(textWithout(0)).isEqualTo(isMarker ? null : "plain");
+    assertThat(send(new DeleteVersion(new VersionId(write.at())))).isEqualTo(204);
+    assertThat(textWithout(2)).isEqualTo("old");
+  }
 
-/// The silent primary may have the conditional write.
-@Test
-void aVersionThatAFenceExcludesIsSentAgainAboveIt() throws Exception {
-  Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.ON, "plain"));
-  store(List.of(1, 2), CLAIM.at(ahead(50)), fence(ahead(50), Timestamp.ZERO));
-  store(List.of(2), claimed(Versioning.ON, ahead(50)));
-  devices.away.add(2);
-  assertThat(write.send(Body::empty).status()).isEqualTo(201);
-  assertThat(textWithout(0)).isEqualTo("plain");
-}
+  /// The silent primary may have the conditional write.
+  @Test
+  void aVersionThatAFenceExcludesIsSentAgainAboveIt() throws Exception {
+    Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.ON, "plain"));
+    store(List.of(1, 2), CLAIM.at(ahead(50)), fence(ahead(50), Timestamp.ZERO));
+    store(List.of(2), claimed(Versioning.ON, ahead(50)));
+    devices.away.add(2);
+    assertThat(write.send(Body::empty).status()).isEqualTo(201);
+    assertThat(textWithout(0)).isEqualTo("plain");
+  }
 
-/// The third primary may have shown it to a reader, together with the first.
+  /// The third primary may have shown it to a reader, together with the first.
   @Test
   void aWriteThatMayHaveBeenReadIsNotSentAgainAfterARival() throws Exception {
     Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.NEVER, "plain"));

@@ -55,7 +55,8 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
                     .map(rank -> rank.isOpen() ? clocks.now() : rank.until())
                     .toList())
             .plusNanos(1);
-    // While a write or a choice is open, the place moves with each step. One deletion spans them all.
+    // While a write or a choice is open, the place moves with each step. One deletion spans them
+    // all.
     boolean isOpen = version.ranks().stream().anyMatch(Attempt::isOpen);
     for (boolean isNull : kinds(version)) {
       Version deletion =

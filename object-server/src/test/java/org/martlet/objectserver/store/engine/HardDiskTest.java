@@ -1,5 +1,4 @@
 package org.martlet.objectserver.store.engine;
-import org.martlet.common.replication.Loss;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,6 +25,7 @@ import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.disk.PowerLoss;
 import org.martlet.common.disk.ReadCounts;
+import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.MutationOutcome;
