@@ -155,6 +155,8 @@ final class Pusher {
             .filter(push -> push.content() == PushContent.STATE)
             .map(push -> push.ours().name())
             .collect(Collectors.toSet());
+    Set<Long> listed =
+        pushes.stream().map(push -> push.ours().sequence()).collect(Collectors.toSet());
     Deque<List<RecordName>> batches = new ArrayDeque<>();
     cut(pushes, Pusher::bytesOf, MAX_BATCH_BYTES)
         .forEach(batch -> batches.add(batch.stream().map(push -> push.ours().name()).toList()));
@@ -164,6 +166,7 @@ final class Pusher {
       while (!batches.isEmpty() && pass.isCurrent().getAsBoolean()) {
         List<RecordFrame> frames =
             fetchNext(batches).stream()
+                .filter(frame -> !mayBeNewLoss(frame.head(), listed))
                 .map(frame -> bare.contains(frame.head().name()) ? frame.withoutBody() : frame)
                 .toList();
         if (underWay.size() == UNDER_WAY) {
@@ -183,6 +186,12 @@ final class Pusher {
     } finally {
       underWay.forEach(sent -> sent.answer().cancel(true));
     }
+  }
+
+  /// The push to another peer may have found the record damaged since it was listed. Its loss
+  /// record must wait for the next pass, and so for [Orphans#screen].
+  private static boolean mayBeNewLoss(FrameHead head, Set<Long> listed) {
+    return head.bodyBytes() == 0 && !listed.contains(head.sequence());
   }
 
   /// Reads the first batch. If the answer ends early, the rest takes its place.
