@@ -23,7 +23,6 @@ class LostListingsIT {
   private static final String ADDRESS = "127.0.1.58";
   private static final String SECRET = "a secret of the app";
   private static final Pattern READY = Pattern.compile("main:admin has its key and buckets");
-  private static final Pattern REBUILT = Pattern.compile("its listings serve again");
 
   @TempDir Path work;
 
@@ -97,9 +96,9 @@ class LostListingsIT {
 
   @Test
   void allComesBackFromTheDisk() {
-    run(0, "disk fast --none --lost");
+    assertThat(run(0, "disk fast --none --lost")).contains("the listings are filled again");
     try (MartletProcess server = serve()) {
-      server.await(REBUILT);
+
       server.await(READY);
       assertWhole();
       assertThat(run(0, "status")).containsPattern("fsck .*done");
@@ -112,7 +111,7 @@ class LostListingsIT {
     assertThat(run(1, "disk fast --none --lost")).contains("last copy", "--force");
     run(0, "disk fast --none --lost --force");
     try (MartletProcess server = serve()) {
-      server.await(REBUILT);
+
       server.await(READY);
       assertThat(run(1, "fsck")).contains("bucket_closed: /main/photos");
     }
