@@ -18,8 +18,10 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListedRow;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
@@ -193,7 +195,10 @@ public final class ContainerObjects implements SmallObjects {
 
   @Override
   public String mark(String name) {
-    return Strings.nullToEmpty(containers.info(container).header(markOf(name)));
+    ContainerInfo info = containers.info(container);
+    String mark = info.header(markOf(name));
+    // No mark means that the name was never used, unless the marks were lost.
+    return mark != null ? mark : Strings.nullToEmpty(info.header(ListingAttributes.SETTINGS_LOST));
   }
 
   @Override

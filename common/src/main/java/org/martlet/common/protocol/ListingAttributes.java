@@ -24,6 +24,9 @@ public final class ListingAttributes {
   /// the policy with which it was created.
   public static final String BODY_POLICY = CONTAINER + "Body-Policy";
 
+  /// Set on one of the cluster's own containers whose other settings may be lost.
+  public static final String SETTINGS_LOST = CONTAINER + "Settings-Lost";
+
   public static final String OBJECT_LOCK = CONTAINER + "Object-Lock";
   public static final String LIFECYCLE = CONTAINER + "Lifecycle";
 

@@ -79,8 +79,14 @@ public record Restoration(ListingStore store) {
           if (position <= ends.getOrDefault(info.path(), 0L)) {
             return;
           }
-          if (isWhole || isClusters(info.path())) {
+          if (isWhole) {
             add(page, info);
+          } else if (isClusters(info.path())) {
+            add(
+                page,
+                info.path().container() == null
+                    ? info
+                    : withFlag(info, ListingAttributes.SETTINGS_LOST));
           } else if (info.path().container() != null) {
             add(
                 page,
@@ -161,7 +167,9 @@ public record Restoration(ListingStore store) {
         ListingInfo info = substitute(id.path(), live.get().data(), live.get().policy());
         missing.merge(
             id.path(),
-            isClusters(id.path()) ? info : info.with(info.incarnation().closed()),
+            isClusters(id.path())
+                ? withFlag(info, ListingAttributes.SETTINGS_LOST)
+                : info.with(info.incarnation().closed()),
             ListingInfo::merge);
       }
       changes.add(new Containers.Rows(id, rows, OptionalInt.empty()));
