@@ -43,6 +43,7 @@ import org.martlet.common.replication.MergeResult.Outcome;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.replication.RecordList;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.server.peer.FrameReader;
 import tools.jackson.databind.JsonNode;
@@ -330,6 +331,26 @@ class ReplicationIT {
     assertThat(frames.getFirst().head().hash()).isEqualTo(hash("o"));
     assertThat(repairs(from, 0)).containsExactly(hash("blob") + " damaged");
     assertThat(records(from, ALL)).hasSize(1);
+  }
+
+  /// The sender has asked for a body, and so has not judged the loss record that it got instead.
+  @Test
+  void aLossRecordThatComesAloneReplacesNoEarlierWrite() throws Exception {
+    from.store().raiseFormat();
+    to.store().raiseFormat();
+    put(to, "blob", 1, bytes(10));
+    put(from, "blob", 2, bytes(3 * ObjectNode.INLINE));
+    flip(from, "blobs", 70_000);
+    assertThat(fetch(from, "blob")).isEmpty();
+    Waiting.await("the loss record", () -> !records(from, ALL).isEmpty());
+    byte[] loss = get(from, "record?policy=0&hash=" + hash("blob")).body();
+
+    Answer alone = ask(to, "PUT", "record?policy=0", loss);
+
+    assertThat(MergeResult.decode(alone.body()).getFirst().outcome())
+        .isEqualTo(Outcome.BODY_MISSING);
+    assertThat(to.send("GET", "/a/c/blob").body()).isEqualTo(bytes(10));
+    assertThat(merge(to, loss)).containsExactly(Outcome.MERGED);
   }
 
   private static List<String> repairs(ObjectNode node, long after) throws Exception {

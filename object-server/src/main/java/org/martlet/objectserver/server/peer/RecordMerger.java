@@ -96,7 +96,20 @@ public final class RecordMerger {
   /// @param use what the record counts as at least when the device is nearly full
   record Welcome(
       PeerRecord record, DueTargets due, long bodyBytes, SpaceUse use, Precondition condition)
-      implements Verdict {}
+      implements Verdict {
+    /// For a record that comes alone. Only the replicator's batches have loss records whose writes
+    /// may have had a majority. So no other way gives one to a device that lacks the write.
+    Welcome alone() {
+      DataVersion pushed = record.record().state().data();
+      Precondition hasWrite =
+          current ->
+              current
+                  .filter(
+                      ours -> !pushed.timestamp().isAfter(ours.record().state().data().timestamp()))
+                  .isPresent();
+      return pushed.loss().isEmpty() ? this : new Welcome(record, due, bodyBytes, use, hasWrite);
+    }
+  }
 
   /// Does not block.
   ///
@@ -139,7 +152,7 @@ public final class RecordMerger {
     SpaceUse use =
         Reserves.useOf(decoded.record().path())
             .orMore(isUrgent ? SpaceUse.METADATA : SpaceUse.DATA);
-    return new Welcome(decoded, due, bodyBytes, use, condition(data, to));
+    return new Welcome(decoded, due, bodyBytes, use, Precondition.NONE);
   }
 
   private boolean hasItsName(ObjectRecord record) {
@@ -213,18 +226,6 @@ public final class RecordMerger {
                     .store()
                     .submit(merge, welcome.use())
                     .thenApply(outcome -> result(device, due, outcome)));
-  }
-
-  /// Only the replicator finds out whether the write of a loss record had a majority. So a read
-  /// repair gives it to no device that has missed this write.
-  private static Precondition condition(DataVersion pushed, Addressee to) {
-    return pushed.loss().isEmpty() || to != Addressee.VOTER
-        ? Precondition.NONE
-        : current ->
-            current
-                .filter(
-                    ours -> !pushed.timestamp().isAfter(ours.record().state().data().timestamp()))
-                .isPresent();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // a mark stays until its update is delivered

@@ -152,7 +152,8 @@ final class SingleMerge {
     ByteBuffer record = reader.take(known.bytes(), known.recordBytes());
     return switch (merger.judge(device, policy, known, record, to)) {
       case Decided decided -> CompletableFuture.failedFuture(new Known(decided.result()));
-      case Welcome taken -> {
+      case Welcome wanted -> {
+        Welcome taken = wanted.alone();
         welcome = taken;
         yield device
             .lanes()
