@@ -183,6 +183,20 @@ class FsckIT {
     assertThat(site.must(Call.s3("GET", "/later/a")).text()).isEqualTo("a");
   }
 
+  /// A write that has lost against the deletion of its bucket leaves the same.
+  @Test
+  void whatADeletedBucketHasNotListedIsNamedAndKept() throws IOException {
+    open("disks=1x1");
+    site.must(Call.s3("PUT", "/gone"));
+    forget("listings/.*|settings.log", Call.s3("PUT", "/gone/left").document("left"));
+    site.must(Call.s3("DELETE", "/gone"));
+
+    site.live(Duration.ofDays(1));
+
+    assertThat(findings("--repair")).containsExactly("bucket_deleted gone/left");
+    assertThat(findings()).containsExactly("bucket_deleted gone/left");
+  }
+
   @Test
   void aRowWithoutItsRecordIsFoundByItselfWithinAMonth() throws IOException {
     open("disks=1x1");
