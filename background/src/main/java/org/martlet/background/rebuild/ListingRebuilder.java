@@ -2,6 +2,7 @@ package org.martlet.background.rebuild;
 
 import java.time.Duration;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.peer.ReplicaFault;
@@ -27,18 +28,22 @@ public final class ListingRebuilder implements AutoCloseable {
 
   private final Supplier<StorageCluster> cluster;
   private final Supplier<Set<String>> losses;
+  private final Consumer<String> end;
   private final Duration reclaimAge;
   private final LoopTimer timer;
   private final Thread thread;
 
   /// @param losses see [org.martlet.common.protocol.RebuildState#loss]; of this server's devices
+  /// @param end lets the device with one of these serve again; blocks
   public ListingRebuilder(
       Supplier<StorageCluster> cluster,
       Supplier<Set<String>> losses,
+      Consumer<String> end,
       Duration reclaimAge,
       Timing timing) {
     this.cluster = cluster;
     this.losses = losses;
+    this.end = end;
     this.reclaimAge = reclaimAge;
     this.timer = timing.timer("listing-rebuilder");
     this.thread = Thread.ofVirtual().name("listing-rebuilder").unstarted(this::run);
@@ -68,9 +73,13 @@ public final class ListingRebuilder implements AutoCloseable {
 
   private void attempt(Level level) throws InterruptedException {
     try {
+      Set<String> own = losses.get();
       Rebuild rebuild = new Rebuild(cluster.get());
-      if (rebuild.leader().filter(losses.get()::contains).isPresent()) {
+      if (rebuild.leader().filter(own::contains).isPresent()) {
         rebuild.run(reclaimAge);
+      } else if (rebuild.isNeedless()) {
+        // No leader reaches a device that has left the rings.
+        own.forEach(end);
       }
     } catch (ReplicaFault e) {
       LOG.atLevel(level).log("the listings cannot be rebuilt yet: {}", e.getMessage());

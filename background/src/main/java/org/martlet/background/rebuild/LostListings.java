@@ -56,8 +56,16 @@ record LostListings(RingHolder ring, Map<String, RebuildState> states) {
     return Devices.partitions(ring)
         .anyMatch(
             primaries ->
-                primaries.stream().anyMatch(device -> of(device).isLost())
-                    && !Devices.meetEveryMajority(primaries, device -> !of(device).filling()));
+                primaries.stream().anyMatch(device -> of(device).isLost()) && !areSound(primaries));
+  }
+
+  /// Whether each partition has a sound replica of every acknowledged change.
+  boolean areSound() {
+    return Devices.partitions(ring).allMatch(this::areSound);
+  }
+
+  private boolean areSound(List<RingDevice> primaries) {
+    return Devices.meetEveryMajority(primaries, device -> !of(device).filling());
   }
 
   /// Without those that were away while the others may have forgotten deletions.

@@ -69,6 +69,11 @@ final class Rebuild {
         .findFirst();
   }
 
+  /// Whether no device of the rings waits for it, and those that answer have all listings.
+  boolean isNeedless() {
+    return leader().isEmpty() && containers.areSound() && accounts.areSound();
+  }
+
   void run(Duration reclaimAge) throws InterruptedException, ReplicaFault {
     mustAgree();
     boolean needsRows = containers.needRebuild();

@@ -212,8 +212,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     return new ListingHandler(
         new StandingVerbs(kind, leasing, new Standings(rings), cluster.hasher()),
         replication,
-        new RebuildHandler(
-            kind, batches, device -> takeBack(device.directory(), device.online().store())),
+        new RebuildHandler(kind, batches, this::takeBack),
         devices,
         cluster.signature(),
         batches,
@@ -287,6 +286,22 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         .collect(Collectors.toSet());
   }
 
+  /// Ends one of them without a rebuild; blocks.
+  public void endLoss(String id) {
+    for (ListingDevice device : devices.values()) {
+      if (device.isLost()) {
+        device
+            .lane()
+            .call(
+                () -> {
+                  RebuildHandler.end(device, id, this::takeBack);
+                  return true;
+                })
+            .join();
+      }
+    }
+  }
+
   /// @param listener hears of each new one
   public void whenLost(Runnable listener) {
     lossListener = listener;
@@ -351,6 +366,10 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       store.close();
       throw e;
     }
+  }
+
+  private void takeBack(ListingDevice device) {
+    takeBack(device.directory(), device.online().store());
   }
 
   /// Takes lost settings from a fast drive that was given up, if that is back.

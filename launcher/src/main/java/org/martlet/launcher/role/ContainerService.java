@@ -245,6 +245,7 @@ final class ContainerService implements AutoCloseable {
         new ListingRebuilder(
             Suppliers.memoize(() -> Backends.over(cluster.view(clock), wire, clock).cluster()),
             server::losses,
+            server::endLoss,
             config.replication().reclaimAge(),
             clock);
     server.whenLost(rebuilder::wake);

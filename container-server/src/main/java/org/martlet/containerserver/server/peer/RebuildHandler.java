@@ -85,7 +85,7 @@ public record RebuildHandler(
           online.accounts().merge(restoration.prepareStats(UpdateBatch.decodeStats(body))).join();
       case "POST rebuild-reopen" ->
           restoration.reopen(ObjectPath.container(query.text("account"), query.text("container")));
-      case "POST rebuild-end" -> end(device, query.text("loss"));
+      case "POST rebuild-end" -> end(device, query.text("loss"), ended);
       default -> throw new Refused(404, "Replicas have no request " + asked);
     }
     return Response.empty(204);
@@ -119,7 +119,9 @@ public record RebuildHandler(
     return Response.json(new RowVerdict.Answer(verdicts));
   }
 
-  private void end(ListingDevice device, String loss) throws IOException {
+  /// Lets a device serve again, if it has this loss. Blocks on the device.
+  public static void end(ListingDevice device, String loss, Consumer<ListingDevice> ended)
+      throws IOException {
     ListingStore store = device.online().store();
     if (store.loss().isSet() && store.loss().id().equals(loss)) {
       ended.accept(device);
