@@ -25,6 +25,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -101,6 +102,8 @@ public final class ContainerObjects implements SmallObjects {
     Found found;
     try {
       found = objects.read(itself(), path(name), Reading.content().with(consistency));
+    } catch (LostFailure lost) {
+      throw LostFailure.ofOwnObject();
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
         return Optional.empty();
@@ -118,6 +121,8 @@ public final class ContainerObjects implements SmallObjects {
   public Optional<byte[]> readFromEither(String name) throws InterruptedException {
     try {
       return read(name);
+    } catch (LostFailure lost) {
+      throw lost;
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.UNAVAILABLE || survivor.isEmpty()) {
         throw failure;

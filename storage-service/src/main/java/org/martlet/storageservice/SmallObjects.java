@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.LostFailure;
 
 /// The cluster's own small objects. No client can reach them; they are replicated like all others.
 /// [StoredDocument] gives one a type, and changes it.
 ///
 /// - Errors: a [Failure]; an object is never reported as missing just because servers do not
-///   answer.
+///   answer. A [LostFailure] says that a user, a key or the like has no sound replica.
 /// - Threads: any; blocks.
 public interface SmallObjects extends ChangeMarks {
   /// The largest size of one object, unless its container was opened for more.
@@ -60,12 +61,22 @@ public interface SmallObjects extends ChangeMarks {
   /// @param last the name after which the next page begins; empty at the end
   record Page<T>(List<T> found, Optional<String> last) {}
 
-  /// Lists names, and reads what they stand for, a few at a time.
+  /// Lists names, and reads what they stand for, a few at a time. It skips lost objects, which
+  /// the status names.
   default <T> Page<T> page(String prefix, String after, int limit, FewAtOnce.Search<String, T> read)
       throws InterruptedException {
     List<String> names = list(prefix, after, limit);
     return new Page<>(
-        FewAtOnce.found(names, 16, read),
+        FewAtOnce.found(
+            names,
+            16,
+            name -> {
+              try {
+                return read.find(name);
+              } catch (LostFailure lost) {
+                return Optional.empty();
+              }
+            }),
         names.size() < limit ? Optional.empty() : Optional.of(names.getLast()));
   }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.martlet.storageservice.container.LostFailure;
 
 /// One of the cluster's [SmallObjects] as a typed value, which changes by compare-and-set. It keeps
 /// no state, so callers make one whenever they need it.
@@ -62,22 +63,47 @@ public record StoredDocument<T>(
 
   /// The document as it was found.
   ///
-  /// @param content empty if there was none
-  public record Snapshot<T>(StoredDocument<T> of, Optional<byte[]> content) {
-    /// Decodes it. A damaged document can be replaced without this.
+  /// @param content empty if there was none, or if it is lost
+  public record Snapshot<T>(StoredDocument<T> of, Optional<byte[]> content, boolean isLost) {
+    public Snapshot(StoredDocument<T> of, Optional<byte[]> content) {
+      this(of, content, false);
+    }
+
+    /// Decodes it. A damaged or lost document can be replaced without this.
     public Optional<T> value() {
+      if (isLost) {
+        throw LostFailure.ofOwnObject();
+      }
       return content.map(of.decoder);
     }
 
     /// @return false if the document has changed since
     public boolean replace(T next) throws InterruptedException {
       byte[] bytes = of.encoder.apply(next);
-      return of.guard.run(() -> of.objects.replace(of.name, content, bytes, of.expiry.apply(next)));
+      Optional<Instant> until = of.expiry.apply(next);
+      return of.guard.run(
+          () ->
+              isLost
+                  ? overwrite(bytes, until)
+                  : of.objects.replace(of.name, content, bytes, until));
+    }
+
+    /// No condition can hold of a lost object. So of two such writes that overlap, both succeed.
+    private boolean overwrite(byte[] bytes, Optional<Instant> until) throws InterruptedException {
+      boolean isStillLost = of.snapshot().isLost;
+      if (isStillLost) {
+        of.objects.write(of.name, bytes, until);
+      }
+      return isStillLost;
     }
   }
 
   public Snapshot<T> snapshot() throws InterruptedException {
-    return new Snapshot<>(this, isLasting ? objects.readLasting(name) : objects.read(name));
+    try {
+      return new Snapshot<>(this, isLasting ? objects.readLasting(name) : objects.read(name));
+    } catch (LostFailure lost) {
+      return new Snapshot<>(this, Optional.empty(), true);
+    }
   }
 
   public Optional<T> read() throws InterruptedException {

@@ -14,6 +14,7 @@ import org.martlet.cli.options.ClusterFile;
 import org.martlet.common.fsck.FsckFinding;
 import org.martlet.common.fsck.FsckOrder;
 import org.martlet.common.fsck.FsckReport;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.ExponentialBackoff;
@@ -66,6 +67,15 @@ public final class FsckCommand extends ClusterCommand {
       description = "First open the bucket, if it is closed because its settings are lost.")
   private boolean reopen;
 
+  @Option(
+      names = "--give-up",
+      paramLabel = "NAME",
+      description = {
+        "First delete this for good: one of the cluster's own objects, or a hash, that the last"
+            + " check has found lost. Can be repeated."
+      })
+  private List<String> givenUp = List.of();
+
   @Option(names = "--last", description = "Show the last or the running check, and begin none.")
   private boolean last;
 
@@ -85,6 +95,9 @@ public final class FsckCommand extends ClusterCommand {
     try (StorageNodes nodes =
         new StorageNodes(ServerFiles.cluster(cluster.path(), platform), PATIENCE)) {
       JobSurvey servers = JobSurvey.take(nodes);
+      for (String name : givenUp) {
+        servers.fsck("POST", order.query() + "&give-up=" + PercentCoding.encode(name));
+      }
       FsckReport report =
           last
               ? servers.fsck("GET", order.query())
@@ -105,6 +118,9 @@ public final class FsckCommand extends ClusterCommand {
   private FsckOrder order() {
     if (last && (bytes || repair || reopen)) {
       throw new UserMistake("--last begins no check, so it takes no --bytes, --repair or --reopen");
+    }
+    if (!givenUp.isEmpty() && (last || bucket != null)) {
+      throw new UserMistake("--give-up checks the whole cluster, so it takes no BUCKET or --last");
     }
     if (bucket == null) {
       if (reopen) {
@@ -191,7 +207,7 @@ public final class FsckCommand extends ClusterCommand {
       lines.add(
           "Damage: "
               + Words.count(results.damaged())
-              + ". Store lost versions again, or delete them. --repair mends rows, and --reopen opens a closed bucket.");
+              + ". Store lost versions again, or delete them: with --give-up, if no client can. --repair mends rows, and --reopen opens a closed bucket.");
     } else {
       lines.add(isComplete(report) ? "No damage." : "No damage so far, but not all is checked.");
     }

@@ -17,6 +17,7 @@ import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.HashList;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -75,6 +76,28 @@ public record PolicyRecords(Devices devices, int policy) {
     to.computeIfAbsent(entry.name(), name -> new RecordReplicas(name, new HashMap<>()))
         .states()
         .put(device, entry.clocks());
+  }
+
+  /// Has all devices forget their loss records of a name.
+  public void forgetLoss(RecordName name) throws InterruptedException, ReplicaFault {
+    ListMultimap<RingDevice, RecordName> asked = ArrayListMultimap.create();
+    Devices.of(ring()).forEach(device -> asked.put(device, name));
+    Map<RingDevice, List<RecordEntry>> found =
+        post("entries", asked, 1, answer -> RecordList.decode(answer.body()));
+    devices.mustAllAnswer(asked.keySet());
+    for (var told : found.entrySet()) {
+      for (RecordEntry entry : told.getValue()) {
+        if (entry.clocks().data().isLoss()) {
+          devices
+              .calls(told.getKey())
+              .post(
+                  "/replication/forget?reason=body-gone&policy=" + policy,
+                  ForgetItem.encode(List.of(new ForgetItem(name, entry.sequence()))),
+                  Devices.MAX_ANSWER,
+                  answer -> true);
+        }
+      }
+    }
   }
 
   /// The heads of those that have a row, each from one holder.

@@ -18,4 +18,9 @@ public interface Fsck extends StoredJobs {
 
   /// Opens a bucket whose settings are lost.
   void reopen(ObjectPath bucket) throws InterruptedException;
+
+  /// Deletes a lost object that no client can delete.
+  ///
+  /// @param path as the last check of the cluster has it: see [FsckFinding#path]
+  void giveUp(String path) throws InterruptedException;
 }

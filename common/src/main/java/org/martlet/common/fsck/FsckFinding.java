@@ -25,6 +25,7 @@ public record FsckFinding(Kind kind, String account, String bucket, String name,
     REPAIRED("has got its row in the listing"),
     DEGRADED("lacks a fragment or has a damaged replica, but can be read"),
     SEGMENT_MISSING("refers to a segment that does not exist"),
+    STATE_LOST("was working state of the cluster, which goes on without it"),
     BUCKET_DELETED("is left over in a deleted bucket"),
     UNREFERENCED_PARTS("is an upload whose parts wait for their removal"),
     UNTRACKED_PARTS("is an upload without a ledger; martlet segments --parts judges it"),
@@ -55,12 +56,15 @@ public record FsckFinding(Kind kind, String account, String bucket, String name,
         version.isNull() ? "" : version.toString());
   }
 
+  /// Without the version.
+  public String path() {
+    return Stream.of(account, bucket, name)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("/", "/", ""));
+  }
+
   /// Clients choose these names: escape it for a terminal.
   public String inWords() {
-    return Stream.of(account, bucket, name)
-            .filter(part -> !part.isEmpty())
-            .collect(Collectors.joining("/", "/", ""))
-        + (version.isEmpty() ? " " : " (version " + version + ") ")
-        + kind.meaning;
+    return path() + (version.isEmpty() ? " " : " (version " + version + ") ") + kind.meaning;
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.common.replication;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.martlet.common.model.ObjectPath;
 
 /// What a *loss record* lacks. Such a record takes the place of a damaged one, with its data clock,
 /// no bytes, and one of the lowest ETags. So it hides all earlier states, and any sound replica or
@@ -31,5 +32,16 @@ public enum Loss {
     return etagHigh != 0 || etagLow < NAME.code || size != 0
         ? Optional.empty()
         : Stream.of(values()).filter(loss -> loss.code == etagLow).findAny();
+  }
+
+  /// Whether one of the cluster's own objects gets such a record: its absence would give or take
+  /// rights, or hide that data is unreadable. All others are working state, which begins anew.
+  public static boolean isKeptOfOwn(ObjectPath path) {
+    return switch (path.account() + "/" + path.container()) {
+      case ".users/keys" -> String.valueOf(path.object()).startsWith("id/");
+      case ".users/users", ".users/policies", ".users/revocations" -> true;
+      case ".users/remotes", ".users/realms", ".encryption/keys" -> true;
+      default -> false;
+    };
   }
 }

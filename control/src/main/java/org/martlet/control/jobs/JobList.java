@@ -99,6 +99,11 @@ public final class JobList {
       checks.reopen(
           order.scope().orElseThrow(() -> new IllegalArgumentException("name the bucket")));
     }
+    String lost = query.get("give-up");
+    if (starts && lost != null) {
+      checks.giveUp(lost);
+      return checks.report(order).renamed(accounts::shown);
+    }
     return (starts ? checks.start(order) : checks.report(order)).renamed(accounts::shown);
   }
 

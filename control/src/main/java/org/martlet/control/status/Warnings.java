@@ -80,7 +80,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
               + String.join(", ", Iterables.limit(lost, NAMED_LOSSES))
               + (lost.size() > NAMED_LOSSES ? ", and more" : ""),
           Remedy.of(
-              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. A name that is lost shows here once a client asks for it"));
+              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. martlet fsck finds lost names, and its --give-up deletes what no client can"));
     }
     clues
         .damage()

@@ -243,6 +243,15 @@ public final class FsckJobs implements Fsck, AutoCloseable {
     }
   }
 
+  @Override
+  public void giveUp(String path) throws InterruptedException {
+    try {
+      new GivingUp(service, report(FsckOrder.MONTHLY)).of(path);
+    } catch (ReplicaFault e) {
+      throw Failure.unavailable("a device that may have the object does not answer", e);
+    }
+  }
+
   /// A later check of the cluster outdates the result for a bucket.
   @Override
   public List<ListedJob> list() throws InterruptedException {

@@ -31,6 +31,7 @@ import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.replication.DataClock;
+import org.martlet.common.replication.Loss;
 import org.martlet.jobs.ClusterCatalog;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
@@ -182,7 +183,7 @@ record RowPhase(Turn turn) {
                 new ListedVersion(row.moment(), Timestamp.ZERO, false));
         missing.put(
             new RowUpdate(container, List.of(removal)),
-            FsckFinding.of(Kind.MISSING, path(container, row), row.version()));
+            FsckFinding.of(missing(path(container, row)), path(container, row), row.version()));
       } else if (record.newest().isLoss()) {
         lost(path(container, row), row.version(), records.policy());
       } else {
@@ -195,6 +196,12 @@ record RowPhase(Turn turn) {
     Maps.filterKeys(missing, removal -> verdicts.get(removal) == RowVerdict.UNLISTED)
         .values()
         .forEach(turn.tally()::add);
+  }
+
+  private static Kind missing(ObjectPath path) {
+    return UploadNames.isOfTenant(path.account()) || Loss.isKeptOfOwn(path)
+        ? Kind.MISSING
+        : Kind.STATE_LOST;
   }
 
   private static ObjectPath path(ObjectPath container, RowClocks row) {
@@ -232,7 +239,8 @@ record RowPhase(Turn turn) {
             turn.cluster().place(path, policy),
             BackendRequest.read(false, selection, path, policy, Turn.TRANSACTION))
         .discard();
+    Kind kind = missing(path) == Kind.MISSING ? Kind.LOST : Kind.STATE_LOST;
     turn.tally()
-        .name(turn.records(policy).name(path, version), FsckFinding.of(Kind.LOST, path, version));
+        .name(turn.records(policy).name(path, version), FsckFinding.of(kind, path, version));
   }
 }

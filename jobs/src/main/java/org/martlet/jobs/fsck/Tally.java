@@ -71,7 +71,7 @@ final class Tally {
   /// Reports a loss under the name that its row has.
   synchronized void name(RecordName record, FsckFinding loss) {
     if (findings.remove(nameless(record))) {
-      counts.merge(Kind.LOST, -1L, Long::sum);
+      counts.computeIfPresent(Kind.LOST, (kind, count) -> count > 1 ? count - 1 : null);
     }
     count(loss);
   }

@@ -16,6 +16,7 @@ import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.LostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,7 +135,14 @@ final class FirstUserWork implements AutoCloseable {
     if (!hasKey) {
       FirstKey first = new FirstKey(api, keys, user.login());
       if (user.key().isPresent()) {
-        first.give(user.key().get());
+        try {
+          first.give(user.key().get());
+        } catch (LostFailure lost) {
+          // It may have been disabled. Other users are served meanwhile.
+          LOG.error(
+              "the key of {} or its user is lost: see martlet fsck, give it up, and start again",
+              FirstUser.ACCESS_KEY);
+        }
       } else if (isKeyDue()) {
         random = Optional.of(first.make());
       } else if (!api.hasUser(user.login())) {

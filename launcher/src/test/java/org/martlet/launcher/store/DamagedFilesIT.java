@@ -29,6 +29,7 @@ import org.martlet.launcher.store.world.World;
 @Tag("store")
 @Isolated
 class DamagedFilesIT {
+  private static final String SWIFT = "swift:";
   private static final List<String> NEEDED =
       List.of("device.json", "volumes/.*", "blobs/.*", "object.last-pass", "container.last-pass");
   private static final List<String> DERIVED =
@@ -88,15 +89,21 @@ class DamagedFilesIT {
     site.must(Call.s3("DELETE", "/files/gone"));
     site.upload("/files/parts", Map.of(), Map.of(), new byte[100]);
     site.runServices();
+    Iterable<String> both = Iterables.concat(names, List.of("/files/parts", "/", "/files"));
     return Maps.toMap(
         Iterables.concat(
-            names, List.of("/files/parts", "/", "/files", "/history?versions&format=json")),
+            both,
+            Iterables.transform(both, SWIFT::concat),
+            List.of("/history?versions", SWIFT + "/history?versions&format=json")),
         target -> read(site, target));
   }
 
   private static String read(OpenSite site, String target) {
-    // The key for S3 is one of the cluster's own objects: for their loss, see docs/durability.md.
-    Answer answer = site.send(Call.swift("GET", target));
+    Answer answer =
+        site.send(
+            target.startsWith(SWIFT)
+                ? Call.swift("GET", target.substring(SWIFT.length()))
+                : Call.s3("GET", target));
     return answer.status()
         + (answer.isSuccess() ? " " + Hashing.sha256().hashBytes(answer.body()) : "");
   }

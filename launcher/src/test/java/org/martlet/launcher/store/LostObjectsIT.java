@@ -354,6 +354,36 @@ class LostObjectsIT {
     assertThat(partsAndFragments()).isEmpty();
   }
 
+  @Test
+  void noCollectorTakesTheFragmentsOfAPartWhoseRecordIsLost() throws Exception {
+    open("disks=1x3 erasure=2+1");
+    site.upload(
+        "/files/parts", Map.of("x-amz-storage-class", "STANDARD_IA"), Map.of(), new byte[2 << 20]);
+    site.live(Duration.ofDays(14));
+    List<String> before = partsAndFragments();
+    assertThat(before).anyMatch(line -> line.contains("fragment"));
+    site.stop();
+    damage(site.disks(), "X-Object-Sysmeta-Coded");
+    site.start();
+    assertThat(get("/files/parts").status()).isEqualTo(503);
+
+    // Compaction would drop a record that is merely gone.
+    for (int round = 0; round < 20; round++) {
+      site.must(Call.s3("PUT", PLAIN).body(new byte[30_000]));
+    }
+    site.live(Duration.ofDays(20));
+    site.stop();
+    site.start();
+    site.live(Duration.ofDays(70));
+    assertThat(partsAndFragments()).containsAll(before);
+    assertThat(complaints()).contains("OBJECTS_LOST");
+
+    site.must(Call.s3("DELETE", "/files/parts"));
+    site.live(Duration.ofDays(80));
+    assertThat(partsAndFragments()).isEmpty();
+    assertThat(complaints()).isEmpty();
+  }
+
   private List<String> partsAndFragments() throws Exception {
     return new Census(site.site.first())
         .all().stream()

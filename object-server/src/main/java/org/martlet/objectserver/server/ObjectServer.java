@@ -307,7 +307,12 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     server.concerns(policy);
     Device device = device(target.device()).at(Priority.of(server.request()));
     ObjectKey key = ObjectKey.whole(policy, cluster.hasher().hash(target.path()));
-    return new ObjectCall(server, device, target.path(), key);
+    return new ObjectCall(
+        server,
+        device,
+        target.path(),
+        key,
+        new Primaries(cluster.objects()).beginsAnew(target.path(), key, device));
   }
 
   private int policy(String given) {

@@ -9,7 +9,6 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.replication.Loss;
 
@@ -25,13 +24,13 @@ public final class LossRecords {
 
   private LossRecords() {}
 
-  /// Whether a name gets such a record. Only a deletion or a write ends it, so the cluster's own
-  /// objects get none. Services remove parts, but only if they can read their attributes.
+  /// Whether a name gets such a record. Only a deletion or a write ends it. Services remove an
+  /// open upload only if they can read its attributes, but parts by their rows.
   public static boolean areKept(ObjectPath path, Loss loss) {
     return !path.account().startsWith(".")
-        || (loss == Loss.BODY
-            && UploadNames.isOfTenant(path.account())
-            && !LedgerMark.isLedger(path));
+        || Loss.isKeptOfOwn(path)
+        || (loss == Loss.BODY && UploadNames.isOfTenant(path.account()))
+        || UploadNames.containerOfParts(path).isPresent();
   }
 
   /// The same live state without its bytes.

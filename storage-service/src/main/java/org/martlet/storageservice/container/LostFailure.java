@@ -7,16 +7,22 @@ import org.martlet.common.model.ObjectPath;
 public final class LostFailure extends Failure {
   private static final long serialVersionUID = 1;
 
-  private LostFailure(String what) {
-    super(Kind.CONFLICT, what + " Tell the cluster's operator.");
+  private LostFailure(Kind kind, String what) {
+    super(kind, what + " Tell the cluster's operator.");
   }
 
   public static LostFailure ofObject() {
-    return new LostFailure("This object is damaged, and has no sound replica.");
+    return new LostFailure(Kind.CONFLICT, "This object is damaged, and has no sound replica.");
   }
 
   public static LostFailure ofPart() {
-    return new LostFailure("A part of this object is lost.");
+    return new LostFailure(Kind.CONFLICT, "A part of this object is lost.");
+  }
+
+  /// For a user, a key or the like. An operator can replace it, so jobs wait.
+  public static LostFailure ofOwnObject() {
+    return new LostFailure(
+        Kind.UNAVAILABLE, "One of the cluster's own objects is damaged, and has no sound replica.");
   }
 
   /// Stays a loss, wherever a link has led.

@@ -25,6 +25,10 @@ record KeyObjects(SmallObjects strict, SmallObjects lenient, KeyIndex index) {
 
     /// @throws KeyProblem if it is missing or damaged
     KeyDocument document() {
+      if (stored.isLost()) {
+        throw KeyProblem.rotten(
+            "scope key " + id + " is damaged: use 'martlet encryption restore'");
+      }
       return stored
           .value()
           .filter(found -> found.id().equals(id))

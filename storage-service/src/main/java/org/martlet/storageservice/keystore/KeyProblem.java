@@ -7,20 +7,27 @@ public final class KeyProblem extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final boolean isLost;
+  private final KeyFailure.Reason reason;
 
-  private KeyProblem(boolean isLost, String message) {
+  private KeyProblem(boolean isLost, KeyFailure.Reason reason, String message) {
     super(message, null, false, false);
     this.isLost = isLost;
+    this.reason = reason;
   }
 
   /// A key is not where it should be.
   static KeyProblem lost(String message) {
-    return new KeyProblem(true, message);
+    return new KeyProblem(true, KeyFailure.Reason.LOST, message);
+  }
+
+  /// The disks have lost a key. Nobody has destroyed it on purpose, so clients get a server error.
+  static KeyProblem rotten(String message) {
+    return new KeyProblem(true, KeyFailure.Reason.UNAVAILABLE, message);
   }
 
   /// Nothing suggests that a key is lost.
   static KeyProblem refused(String message) {
-    return new KeyProblem(false, message);
+    return new KeyProblem(false, KeyFailure.Reason.UNAVAILABLE, message);
   }
 
   boolean isLost() {
@@ -32,6 +39,6 @@ public final class KeyProblem extends RuntimeException {
   }
 
   KeyFailure forClients() {
-    return new KeyFailure(isLost ? KeyFailure.Reason.LOST : KeyFailure.Reason.UNAVAILABLE, this);
+    return new KeyFailure(reason, this);
   }
 }

@@ -19,14 +19,16 @@ import org.martlet.objectserver.store.StoreFault;
 /// A request for one object, with its parsed path and policy.
 ///
 /// @param key of the record that the request means; the object's own until that is known
-public record ObjectCall(ServerRequest server, Device device, ObjectPath path, ObjectKey key) {
+/// @param beginsAnew see [org.martlet.objectserver.server.device.Primaries#beginsAnew]
+public record ObjectCall(
+    ServerRequest server, Device device, ObjectPath path, ObjectKey key, boolean beginsAnew) {
   Headers headers() {
     return server.request().headers();
   }
 
   /// The same about another record of the object.
   ObjectCall with(ObjectKey other) {
-    return new ObjectCall(server, device, path, other);
+    return new ObjectCall(server, device, path, other, beginsAnew);
   }
 
   /// The record that a read means: the version in the request, or the current one. Blocks.

@@ -86,7 +86,7 @@ public final class Standings {
 
   private static boolean mayLack(ObjectCall call) {
     return !call.device().store().knowsAll(call.key().policy())
-        || call.device().gaps().concern(call.key());
+        || (!call.beginsAnew() && call.device().gaps().concern(call.key()));
   }
 
   /// Notes a gap from before the device was opened, if a missing record is one. Blocks.

@@ -195,11 +195,11 @@ public final class IdentityPolicies {
       throws InterruptedException {
     // A change that is refused disturbs no proxy.
     AtomicReference<AccountPolicies> next =
-        new AtomicReference<>(change.apply(entry(account).read()));
+        new AtomicReference<>(change.apply(opened(entry(account).snapshot())));
     StoredDocument.Attempt once =
         () -> {
           StoredDocument.Snapshot<Opened> found = entry(account).snapshot();
-          AccountPolicies changed = change.apply(found.value());
+          AccountPolicies changed = change.apply(opened(found));
           next.set(changed);
           return found.replace(new Opened(Optional.of(changed)));
         };
@@ -207,6 +207,11 @@ public final class IdentityPolicies {
       throw contested(account);
     }
     return Objects.requireNonNull(next.get());
+  }
+
+  /// Only a reset replaces a lost entry, as it does a damaged one.
+  private static Optional<Opened> opened(StoredDocument.Snapshot<Opened> found) {
+    return found.isLost() ? Optional.of(new Opened(Optional.empty())) : found.value();
   }
 
   private boolean inTurn(String account, StoredDocument.Attempt once) throws InterruptedException {
