@@ -353,7 +353,8 @@ final class PowerCutDevice implements AutoCloseable {
 
   private List<Path> quarantined() throws IOException {
     try (Stream<Path> found = Files.list(image.mountPoint().resolve("quarantine"))) {
-      return found.toList();
+      // A start keeps the torn end of the log there.
+      return found.filter(file -> !file.getFileName().toString().startsWith("log-")).toList();
     }
   }
 

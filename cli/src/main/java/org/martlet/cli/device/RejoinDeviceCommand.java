@@ -43,7 +43,7 @@ public final class RejoinDeviceCommand extends DirectoriesCommand {
         required = true,
         description = {
           "Move the device's data to its directory quarantine/, and start with an empty device.",
-          "The other replicas must be online. The server removes that data after quarantine_age."
+          "The other replicas must be online. The server removes that data after quarantine_age, if fsck finds no damage."
         })
     private boolean discard;
 

@@ -477,7 +477,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           Problem.QUARANTINE,
           disk,
           "its quarantine/ holds " + Words.size(device.quarantineBytes()),
-          "nothing to do: the server removes them after quarantine_age (object-server.toml)");
+          "nothing to do: the server removes them after quarantine_age (object-server.toml), if martlet fsck has found no damage since");
     }
     return Optional.empty();
   }

@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
+import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.scan.Devices;
 import org.martlet.common.budget.Priority;
+import org.martlet.common.fsck.FsckFinding;
 import org.martlet.common.fsck.FsckReport;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.Rate;
@@ -21,12 +24,14 @@ final class FsckWork implements Run.Work<FsckJob> {
   private record Reached(Position position, FsckReport.Results results) {}
 
   private final Turn turn;
+  private final long begun;
   private volatile Reached reached;
   private volatile String obstacle = "";
   private volatile boolean isOver;
 
   FsckWork(StorageService service, FsckJob job, DoubleSupplier share) {
     this.reached = new Reached(job.position(), job.report().results());
+    this.begun = job.report().begun();
     Devices devices = new Devices(service.storage(), Priority.SERVICE);
     this.turn =
         new Turn(
@@ -57,6 +62,7 @@ final class FsckWork implements Run.Work<FsckJob> {
       }
       if (reached.position.phase() == Position.Phase.FRAGMENTS) {
         new FragmentPhase(turn).after(reached.position);
+        releaseQuarantines(turn.tally().passed(Position.Phase.FRAGMENTS, 0));
         passed(Position.before(Position.Phase.END), 0);
       }
     } catch (ReplicaFault e) {
@@ -66,6 +72,25 @@ final class FsckWork implements Run.Work<FsckJob> {
     } catch (RuntimeException e) {
       obstacle = "an internal error, which the proxy's log has";
       throw e;
+    }
+  }
+
+  /// Devices keep damaged files until a check has missed nothing. One that does not hear of this
+  /// check waits for the next.
+  private void releaseQuarantines(FsckReport.Results results) throws InterruptedException {
+    if (turn.order().scope().isEmpty()
+        && results.silent().isEmpty()
+        && results.counts().keySet().stream()
+            .noneMatch(kind -> kind.isDamage() || kind == FsckFinding.Kind.UNCHECKED)) {
+      long ago = Math.max(0, turn.service().cluster().timing().millis() - begun);
+      ClusterRings rings = turn.cluster().rings();
+      Devices devices = new Devices(turn.cluster(), Priority.SERVICE);
+      devices.ask(
+          Stream.concat(rings.objects().values().stream(), rings.fragments().values().stream())
+              .flatMap(ring -> Devices.of(ring).stream())
+              .toList(),
+          (device, calls) ->
+              calls.post("/replication/checked?ago=" + ago, new byte[0], 0, answer -> true));
     }
   }
 

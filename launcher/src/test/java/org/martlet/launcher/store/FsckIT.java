@@ -218,6 +218,20 @@ class FsckIT {
   }
 
   @Test
+  void oldDataStaysInQuarantineUntilACheckMissesNothing() throws IOException {
+    open("disks=1x1");
+    forget("(volumes|index|summaries)/.*", Call.s3("PUT", "/files/new").document("new"));
+    Path old = Files.createDirectory(site.disks().getFirst().resolve("quarantine/stale-1000"));
+
+    assertThat(findings()).containsExactly("missing files/new");
+    assertThat(old).exists();
+
+    site.send(Call.s3("DELETE", "/files/new"));
+    assertThat(findings()).isEmpty();
+    world.await("the removal", () -> !Files.exists(old));
+  }
+
+  @Test
   void garbageAndMissingSegmentsAreNoDamage() throws IOException {
     open("disks=1x1");
     site.upload("/files/large", Map.of(), Map.of(), new byte[10]);

@@ -140,8 +140,7 @@ class LostObjectsIT {
     assertLost(PLAIN, VERSIONED, "/files/deleted");
     assertThat(site.send(Call.s3("PUT", PLAIN).with("If-None-Match", "*")).status()).isIn(412, 503);
     site.live(Duration.ofDays(40));
-    assertThat(site.disks().getFirst().resolve("quarantine").toFile().list())
-        .hasSize(hit == Hit.BLOB ? 3 : 0);
+    assertThat(site.disks().getFirst().resolve("quarantine").toFile().list()).hasSize(3);
     restartWithoutIndexes();
     assertThat(complaints()).contains(PLAIN, VERSIONED);
     assertLost(PLAIN, VERSIONED);

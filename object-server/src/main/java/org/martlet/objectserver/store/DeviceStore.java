@@ -304,6 +304,9 @@ public interface DeviceStore extends AutoCloseable {
   /// The content of the quarantine, as of the last look; never blocks.
   QuarantineReport quarantine();
 
+  /// A check of the cluster that began so long ago has missed no data. Never blocks.
+  void checked(Duration ago);
+
   /// Describes an object on this device and verifies every checksum; quarantines nothing.
   ///
   /// Reads the whole body, which may take long: do not call this on threads that serve clients.

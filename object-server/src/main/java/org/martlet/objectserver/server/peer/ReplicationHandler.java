@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.peer;
 
+import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,10 @@ public final class ReplicationHandler {
     return switch (asked) {
       case "GET repairs" -> repairs.list(device, query);
       case "GET losses" -> RepairHandler.losses(device);
+      case "POST checked" -> {
+        device.store().checked(Duration.ofMillis(query.number("ago", 0, Long.MAX_VALUE)));
+        yield CompletableFuture.completedFuture(Response.empty(204));
+      }
       case "GET expiring" -> expiring.list(device, query);
       case "POST in-touch" ->
           passes.inTouch(

@@ -2,12 +2,15 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.index.IndexEntry;
@@ -15,8 +18,10 @@ import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Losses;
 import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
+import org.martlet.objectserver.volume.RecordLocation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +33,12 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
 
   private final DeviceParts parts;
   private final CommitQueue queue;
+  private final Remains remains;
   private final AtomicLong recorded = new AtomicLong();
   private volatile Consumer<ObjectKey> listener = key -> {};
 
-  DamagedRecords(DeviceParts parts, CommitQueue queue) {
+  DamagedRecords(DeviceParts parts, CommitQueue queue, Remains remains) {
+    this.remains = remains;
     this.parts = parts;
     this.queue = queue;
   }
@@ -59,10 +66,37 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
                 ? Successors.of(sound.get())
                 : Successors.of(key, found, Optional.empty()))
             .filter(any -> parts.format().keepsLosses());
+    if (found.isLive() && successor.filter(one -> !isLoss(one)).isEmpty()) {
+      keepRemains(found, sound.isPresent());
+    }
     if (replace(key, found, successor)) {
       successor.ifPresent(any -> recorded.incrementAndGet());
       parts.health().faults().quarantined();
       listener.accept(key);
+    }
+  }
+
+  private static boolean isLoss(Envelope envelope) {
+    return envelope.record().state().data().loss().isPresent();
+  }
+
+  /// A blob is moved as a whole.
+  private void keepRemains(IndexEntry found, boolean hasSoundEnvelope) {
+    Set<RecordLocation> places = new HashSet<>();
+    if (!hasSoundEnvelope) {
+      places.add(found.record());
+    }
+    if (found.body() instanceof BodyLocation.InRecord body) {
+      places.add(body.at());
+    }
+    places.forEach(at -> keep(at.volume(), at.offset(), at.end()));
+  }
+
+  /// The copies leave the reserve alone.
+  @Override
+  public void keep(int volume, long from, long to) {
+    if (parts.health().refusal(SpaceUse.METADATA, to - from) == null) {
+      remains.keep(volume, from, to);
     }
   }
 

@@ -228,6 +228,9 @@ final class DeviceInspection {
     if (name.startsWith("blob-")) {
       return "the body of an object that was found damaged";
     }
+    if (name.startsWith("log-")) {
+      return "damaged or torn bytes of a volume";
+    }
     if (name.endsWith(".vol")) {
       return "a volume that had lost its header";
     }

@@ -381,6 +381,7 @@ final class DeviceOpening {
             last.number(),
             last.size(),
             end.offset());
+        new Remains(disk, config.root(), format).keep(last.number(), end.offset(), last.size());
         file.truncate(end.offset());
       }
       writeAgain(file, end);

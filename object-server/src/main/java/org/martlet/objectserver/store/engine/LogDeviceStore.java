@@ -137,7 +137,8 @@ public final class LogDeviceStore implements DeviceStore {
     DeviceStoreConfig.Background background = config.background();
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
-    this.damaged = new DamagedRecords(parts, queue);
+    this.damaged =
+        new DamagedRecords(parts, queue, new Remains(environment.disk(), config.root(), format));
     this.reads = new ObjectReads(parts, new BufferPool(), damaged);
     this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());
@@ -660,6 +661,11 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public QuarantineReport quarantine() {
     return quarantine.report();
+  }
+
+  @Override
+  public void checked(Duration ago) {
+    quarantine.checked(ago);
   }
 
   @Override

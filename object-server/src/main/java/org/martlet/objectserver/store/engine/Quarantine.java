@@ -25,15 +25,16 @@ import org.slf4j.LoggerFactory;
 /// Removes old files from a device's `quarantine/`, and the oldest ones if they need too much
 /// space.
 ///
-/// - Damaged files may be the last copies of something. So an operator has three days (a weekend)
-///   to save what is left of them, however large they are. They all stay while the device has a
-///   loss record.
+/// - Damaged files may be the last copies of something. So they stay while the device has a loss
+///   record, and until a later check of the cluster has missed no data. Even then, an operator has
+///   three days (a weekend) to save what is left of them, however large they are.
 /// - Only files with names that Martlet gives are counted and removed. No link is followed.
 /// - Data that an operator has put aside (`stale-…`, a whole device's data) is removed only by age.
 /// - Threads: one of its own does the work, as slowly as the device; [#report] never blocks.
 final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
-  private static final Pattern FILE = Pattern.compile("blob-[0-9a-f]{16}|[0-9a-f]{8}\\.vol");
+  private static final Pattern FILE =
+      Pattern.compile("(blob|log-[0-9a-f]{8})-[0-9a-f]{16}|[0-9a-f]{8}\\.vol");
   private static final Pattern DIRECTORY = Pattern.compile("(index|stale)-([0-9]{1,15})");
 
   private static final Duration KEPT_AT_ANY_SIZE = Duration.ofDays(3);
@@ -49,6 +50,7 @@ final class Quarantine {
   private final Map<String, Long> measured = new HashMap<>();
 
   private volatile QuarantineReport report = QuarantineReport.NOTHING;
+  private volatile Instant checked = Instant.MIN;
 
   /// @param name of the thread
   /// @param directory need not exist
@@ -73,6 +75,12 @@ final class Quarantine {
 
   QuarantineReport report() {
     return report;
+  }
+
+  /// What was here when that check began is no last copy. A restart forgets this.
+  void checked(Duration ago) {
+    checked = clock.instant().minus(ago);
+    loop.wake();
   }
 
   /// @param limited whether it counts towards the limit of size
@@ -108,7 +116,9 @@ final class Quarantine {
     for (Item item : items) {
       boolean tooMuch =
           item.limited && bytes > limits.size().bytes() && item.since.isBefore(oldEnough);
-      boolean mayBeLast = FILE.matcher(item.name).matches() && hasLosses.getAsBoolean();
+      boolean mayBeLast =
+          !item.name.startsWith("index-")
+              && (hasLosses.getAsBoolean() || !item.since.isBefore(checked));
       if (!mayBeLast
           && (tooMuch || item.since.isBefore(tooOld))
           && remove(directory.resolve(item.name))) {

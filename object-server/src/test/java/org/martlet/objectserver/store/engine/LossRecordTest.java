@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,5 +152,53 @@ class LossRecordTest {
     try (LogDeviceStore store = machine.open()) {
       assertThat(loss(store).etag()).isEqualTo(new Etag(0, 2));
     }
+  }
+
+  private static String quarantined(Machine machine) {
+    return machine.files(path -> path.toString().contains("/quarantine/log-")).stream()
+        .map(path -> new String(machine.disk.contents().get(path), ISO_8859_1))
+        .collect(Collectors.joining());
+  }
+
+  /// With the index, the damage is known as such. Without, it looks like the end of a crash.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void whatIsLeftOfASmallBodyOutlastsItsVolume(boolean hasIndex) throws IOException {
+    Path volume = machine.volumes().getLast();
+    String body = new String(NEW, ISO_8859_1);
+    machine.flip(volume, new String(machine.disk.contents().get(volume), ISO_8859_1).indexOf(body));
+    if (!hasIndex) {
+      for (Path summary : machine.files(path -> path.toString().endsWith(".sum"))) {
+        machine.disk.delete(summary);
+      }
+    }
+
+    Machine started = hasIndex ? machine : machine.withoutIndex();
+    try (LogDeviceStore store = started.open()) {
+      store.audit();
+      store.compact();
+    }
+
+    assertThat(quarantined(started.asAfter(CrashChoice.keepNothing()))).contains(body.substring(1));
+  }
+
+  @Test
+  void compactionKeepsAnEntryThatNoIndexKnows() throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(2, 300, OLD)).join();
+    }
+    Path volume = machine.volumes().get(1);
+    machine.flip(volume, VolumeInfo.FIRST_RECORD + 10);
+    for (Path summary : machine.files(path -> path.toString().endsWith(".sum"))) {
+      machine.disk.delete(summary);
+    }
+
+    Machine started = machine.withoutIndex();
+    try (LogDeviceStore store = started.open()) {
+      store.compact();
+    }
+
+    assertThat(started.volumes()).doesNotContain(volume);
+    assertThat(quarantined(started)).contains(new String(NEW, ISO_8859_1));
   }
 }

@@ -60,6 +60,31 @@ class QuarantineTest {
     now = now.plus(time);
   }
 
+  private void cleanAfterCheck() {
+    quarantine.checked(Duration.ZERO);
+    quarantine.clean();
+  }
+
+  @Test
+  void whatMayBeTheLastCopyWaitsForACheckThatBeganLater() throws IOException {
+    pass(Duration.ofDays(1));
+    moveIn(BLOB + "01", 5000);
+    moveIn("log-00000001-0000000000000400", 10);
+    disk.createDirectory(DIRECTORY.resolve("stale-" + now.toEpochMilli()));
+    disk.createDirectory(DIRECTORY.resolve("index-" + now.toEpochMilli()));
+    pass(Duration.ofDays(100));
+
+    quarantine.clean();
+    assertThat(left()).hasSize(3).noneMatch(name -> name.startsWith("index-"));
+    quarantine.checked(Duration.ofDays(101));
+    quarantine.clean();
+    assertThat(left()).hasSize(3);
+
+    quarantine.checked(Duration.ofDays(99));
+    quarantine.clean();
+    assertThat(left()).isEmpty();
+  }
+
   private List<String> left() throws IOException {
     return disk.list(DIRECTORY);
   }
@@ -71,10 +96,10 @@ class QuarantineTest {
     pass(Duration.ofDays(20));
     moveIn(BLOB + "02", 30);
 
-    quarantine.clean();
+    cleanAfterCheck();
     assertThat(quarantine.report()).isEqualTo(new QuarantineReport(3, 60));
     pass(Duration.ofDays(11));
-    quarantine.clean();
+    cleanAfterCheck();
 
     assertThat(left()).containsExactly(BLOB + "02");
     assertThat(quarantine.report()).isEqualTo(new QuarantineReport(1, 30));
@@ -88,10 +113,10 @@ class QuarantineTest {
     pass(Duration.ofHours(1));
     moveIn(BLOB + "02", 400);
 
-    quarantine.clean();
+    cleanAfterCheck();
     assertThat(left()).as("perhaps the last copies").hasSize(3);
     pass(Duration.ofDays(3));
-    quarantine.clean();
+    cleanAfterCheck();
 
     assertThat(left()).containsExactly(BLOB + "01", BLOB + "02");
   }
@@ -107,11 +132,11 @@ class QuarantineTest {
     disk.createDirectory(stale.resolve("blobs/01"));
     make(stale.resolve("blobs/01/0000000000000001"), 5000);
 
-    quarantine.clean();
+    cleanAfterCheck();
     assertThat(left()).as("an operator's is not limited by size").hasSize(2);
     assertThat(quarantine.report()).isEqualTo(new QuarantineReport(2, 5016));
     pass(Duration.ofDays(31));
-    quarantine.clean();
+    cleanAfterCheck();
 
     assertThat(left()).isEmpty();
     assertThat(disk.exists(ROOT.resolve("blobs"))).isTrue();
@@ -125,7 +150,7 @@ class QuarantineTest {
     make(DIRECTORY.resolve("rescued/blob-0000000000000001"), 1);
     pass(Duration.ofDays(1000));
 
-    quarantine.clean();
+    cleanAfterCheck();
 
     assertThat(left()).containsExactly("index-2", "notes.txt", "rescued");
     assertThat(disk.list(DIRECTORY.resolve("rescued"))).hasSize(1);
@@ -138,9 +163,9 @@ class QuarantineTest {
     pass(Duration.ofDays(31));
     faults.inject(DiskOperation.DELETE, FaultyDisk.Fault.IO_ERROR);
 
-    quarantine.clean();
+    cleanAfterCheck();
     assertThat(left()).hasSize(1);
-    quarantine.clean();
+    cleanAfterCheck();
 
     assertThat(left()).isEmpty();
   }

@@ -1,0 +1,59 @@
+package org.martlet.objectserver.store.engine;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskFile;
+import org.martlet.objectserver.volume.VolumeDirectory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Copies damaged bytes of the log to `quarantine/`, before compaction or a start removes them.
+/// They may be the last copy of something.
+///
+/// - Errors: none. A disk that takes no copy must go on all the same.
+/// - Threads: any; blocks on the device.
+final class Remains {
+  private static final Logger LOG = LoggerFactory.getLogger(Remains.class);
+  private static final int PIECE = 64 << 10;
+
+  private final Disk disk;
+  private final VolumeDirectory volumes;
+  private final Path quarantine;
+
+  Remains(Disk disk, Path root, DeviceFormat format) {
+    this.disk = disk;
+    this.volumes = new VolumeDirectory(disk, root.resolve(DeviceOpening.VOLUMES), format.device());
+    this.quarantine = root.resolve(DeviceOpening.QUARANTINE);
+  }
+
+  /// Leaves out the zeros at the end. The copy is durable on return.
+  synchronized void keep(int volume, long from, long to) {
+    Path copy = quarantine.resolve("log-%08x-%016x".formatted(volume, from));
+    ByteBuffer piece = ByteBuffer.allocate(PIECE);
+    try (DiskFile source = disk.openForRead(volumes.path(volume))) {
+      long end = from;
+      for (long at = from; at < to; at += PIECE) {
+        source.read(piece.clear().limit((int) Math.min(PIECE, to - at)), at);
+        for (int i = 0; i < piece.position(); i++) {
+          end = piece.get(i) == 0 ? end : at + i + 1;
+        }
+      }
+      if (end == from || (disk.exists(copy) && disk.entry(copy).bytes() >= end - from)) {
+        return;
+      }
+      disk.delete(copy);
+      try (DiskFile target = disk.create(copy)) {
+        for (long at = from; at < end; at += PIECE) {
+          source.read(piece.clear().limit((int) Math.min(PIECE, end - at)), at);
+          target.write(piece.flip(), at - from);
+        }
+        target.force(false);
+      }
+      disk.syncDirectory(quarantine);
+    } catch (IOException e) {
+      LOG.warn("the damaged bytes cannot be copied to {}", copy, e);
+    }
+  }
+}
