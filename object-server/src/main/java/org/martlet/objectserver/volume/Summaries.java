@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
@@ -82,6 +83,19 @@ public final class Summaries {
 
   private static int crc(ByteBuffer block, long salt) {
     return new Seal(salt).begin(0).update(block.slice(4, block.limit() - 4)).value();
+  }
+
+  /// Whether a summary tells of records that its volume lacks now. An older image of a disk has
+  /// none such, since items are written after their records.
+  ///
+  /// @param volume null if its file is missing
+  public boolean outlasts(int number, @Nullable KnownVolume volume) throws IOException {
+    if (volume == null) {
+      return disk.exists(path(number));
+    }
+    AtomicLong end = new AtomicLong();
+    read(volume, block -> end.set(block.to()));
+    return end.get() > volume.size();
   }
 
   /// Visits the blocks of a volume's summary up to the first that cannot be read or is damaged.

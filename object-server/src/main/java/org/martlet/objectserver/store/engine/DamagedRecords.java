@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.martlet.common.disk.DiskFault;
-import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.index.IndexEntry;
@@ -89,15 +88,7 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
     if (found.body() instanceof BodyLocation.InRecord body) {
       places.add(body.at());
     }
-    places.forEach(at -> keep(at.volume(), at.offset(), at.end()));
-  }
-
-  /// The copies leave the reserve alone.
-  @Override
-  public void keep(int volume, long from, long to) {
-    if (parts.health().refusal(SpaceUse.METADATA, to - from) == null) {
-      remains.keep(volume, from, to);
-    }
+    places.forEach(at -> remains.keep(at.volume(), at.offset(), at.end()));
   }
 
   private Optional<Envelope> envelope(ObjectKey key, IndexEntry entry) throws DiskFault {

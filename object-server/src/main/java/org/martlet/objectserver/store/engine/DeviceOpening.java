@@ -63,6 +63,8 @@ final class DeviceOpening {
   private final OldIndexes oldIndexes;
   private final OpeningProgress progress;
   private final VolumeDirectory directory;
+  private final DeviceHealth health;
+  private final Remains remains;
 
   /// A device that is ready.
   record Opened(DeviceParts parts, RecoveryReport report) {}
@@ -72,7 +74,10 @@ final class DeviceOpening {
       StoreEnvironment environment,
       DeviceFormat format,
       DamagedIndexMark damagedIndex,
-      OpeningProgress progress) {
+      OpeningProgress progress,
+      DeviceHealth health) {
+    this.health = health;
+    this.remains = new Remains(environment.disk(), config.root(), format, health);
     this.config = config;
     this.environment = environment;
     this.disk = environment.disk();
@@ -84,10 +89,10 @@ final class DeviceOpening {
     this.oldIndexes = new OldIndexes(disk, quarantine, INDEX + "-");
   }
 
-  Opened open(DeviceHealth health) throws IOException {
+  Opened open() throws IOException {
     makeDirectories();
     try {
-      return bringUp(health);
+      return bringUp();
     } catch (KeyValueFault e) {
       switch (e.kind()) {
         case CORRUPT -> {
@@ -102,11 +107,11 @@ final class DeviceOpening {
         }
         case IO -> throw e;
       }
-      return bringUp(health);
+      return bringUp();
     }
   }
 
-  private Opened bringUp(DeviceHealth health) throws IOException {
+  private Opened bringUp() throws IOException {
     boolean rebuild = damagedIndex.isSet();
     if (rebuild) {
       moveIndexAside();
@@ -119,7 +124,7 @@ final class DeviceOpening {
       if (isLoaded && !log.isIndexUsable() && recordLosses(index, log)) {
         log = findLog(index, volumes, false);
       }
-      return recover(index, log, health);
+      return recover(index, log);
     } catch (IOException | RuntimeException e) {
       index.close();
       volumes.close();
@@ -168,7 +173,7 @@ final class DeviceOpening {
   }
 
   /// An index on a fast drive that is ahead of the whole log may belong to a later state of a disk
-  /// that was restored on purpose.
+  /// that was restored on purpose, unless the disk itself has a summary of what is missing.
   ///
   /// @return whether the log has a new volume
   private boolean recordLosses(ObjectIndex index, Log log) throws IOException {
@@ -178,7 +183,11 @@ final class DeviceOpening {
         ends.higherKey(position.volume()) == null
             && position.offset() > ends.getOrDefault(position.volume(), 0L);
     if (!format.keepsLosses()
-        || (hasLostItsEnd && Database.INDEX.place(disk, config.root()).isPresent())) {
+        || (hasLostItsEnd
+            && Database.INDEX.place(disk, config.root()).isPresent()
+            && !directory
+                .summaries()
+                .outlasts(position.volume(), log.volumes().get(position.volume())))) {
       return false;
     }
     giveUpVote();
@@ -192,7 +201,7 @@ final class DeviceOpening {
         .record(writer(log, epoch, new LogPosition(last, end, epoch)));
   }
 
-  private Opened recover(ObjectIndex index, Log log, DeviceHealth health) throws IOException {
+  private Opened recover(ObjectIndex index, Log log) throws IOException {
     boolean rebuilds = !log.isIndexUsable();
     if (rebuilds) {
       giveUpVote();
@@ -326,7 +335,8 @@ final class DeviceOpening {
             new VolumeScanner(log.volumes()),
             directory.summaries(),
             keepsReleased,
-            this::giveUpVote);
+            this::giveUpVote,
+            remains);
     LogPosition from = index.position();
     LogPosition end = from;
     List<VolumeInfo> left =
@@ -381,7 +391,7 @@ final class DeviceOpening {
             last.number(),
             last.size(),
             end.offset());
-        new Remains(disk, config.root(), format).keep(last.number(), end.offset(), last.size());
+        remains.keep(last.number(), end.offset(), last.size());
         file.truncate(end.offset());
       }
       writeAgain(file, end);

@@ -38,6 +38,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final VolumeScanner scanner;
   private final Summaries summaries;
   private final DamageListener listener;
+  private final Remains remains;
   private final Set<ObjectKey> survivors = new HashSet<>();
   private boolean hasTold;
   private @Nullable List<Long> released;
@@ -60,7 +61,9 @@ final class IndexReplay implements VolumeScanner.Visitor {
       VolumeScanner scanner,
       Summaries summaries,
       boolean keepsReleased,
-      DamageListener listener) {
+      DamageListener listener,
+      Remains remains) {
+    this.remains = remains;
     this.listener = listener;
     this.index = index;
     this.scanner = scanner;
@@ -141,6 +144,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   public void damaged(int volume, long from, long to) {
     LOG.error("volume {} is damaged from {} to {}: skipped", volume, from, to);
     damagedBytes += to - from;
+    remains.keep(volume, from, to);
   }
 
   /// Called when all volumes have been visited.

@@ -138,7 +138,8 @@ public final class LogDeviceStore implements DeviceStore {
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.damaged =
-        new DamagedRecords(parts, queue, new Remains(environment.disk(), config.root(), format));
+        new DamagedRecords(
+            parts, queue, new Remains(environment.disk(), config.root(), format, parts.health()));
     this.reads = new ObjectReads(parts, new BufferPool(), damaged);
     this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());
@@ -217,7 +218,7 @@ public final class LogDeviceStore implements DeviceStore {
               damagedIndex,
               faults);
       DeviceOpening.Opened opened =
-          new DeviceOpening(config, environment, format, damagedIndex, progress).open(health);
+          new DeviceOpening(config, environment, format, damagedIndex, progress, health).open();
       LogDeviceStore store =
           new LogDeviceStore(
               config, environment, lock, new Named(format, times, disk, budget), opened);

@@ -48,9 +48,6 @@ final class ObjectReads {
     /// Quarantines the object if it still is in the place where the damage was found. Returns when
     /// that is decided.
     void report(ObjectKey key, IndexEntry found, IOException reason);
-
-    /// Keeps damaged bytes that are about to be removed with their volume.
-    void keep(int volume, long from, long to);
   }
 
   private interface Reader<T> {

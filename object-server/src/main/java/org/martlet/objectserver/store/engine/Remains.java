@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.objectserver.volume.VolumeDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +22,10 @@ final class Remains {
   private final Disk disk;
   private final VolumeDirectory volumes;
   private final Path quarantine;
+  private final DeviceHealth health;
 
-  Remains(Disk disk, Path root, DeviceFormat format) {
+  Remains(Disk disk, Path root, DeviceFormat format, DeviceHealth health) {
+    this.health = health;
     this.disk = disk;
     this.volumes = new VolumeDirectory(disk, root.resolve(DeviceOpening.VOLUMES), format.device());
     this.quarantine = root.resolve(DeviceOpening.QUARANTINE);
@@ -41,6 +44,10 @@ final class Remains {
         }
       }
       if (end == from || (disk.exists(copy) && disk.entry(copy).bytes() >= end - from)) {
+        return;
+      }
+      if (health.refusal(SpaceUse.METADATA, end - from) != null) {
+        LOG.warn("the disk has no room for {}", copy);
         return;
       }
       disk.delete(copy);

@@ -207,7 +207,6 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   @Override
   public void damaged(int damagedVolume, long from, long to) {
     LOG.error("volume {} is damaged from {} to {}: not copied", damagedVolume, from, to);
-    damage.keep(damagedVolume, from, to);
     foundDamage = true;
   }
 

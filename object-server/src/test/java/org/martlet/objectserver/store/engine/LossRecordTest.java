@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.device.Database;
+import org.martlet.common.device.FastName;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskOperation;
@@ -200,5 +205,35 @@ class LossRecordTest {
 
     assertThat(started.volumes()).doesNotContain(volume);
     assertThat(quarantined(started)).contains(new String(NEW, ISO_8859_1));
+  }
+
+  /// @param length of the last volume; -1 if it is missing
+  @ParameterizedTest
+  @CsvSource({"-1, false", "1030, false", "-1, true", "1030, true"})
+  void withTheIndexOnAnSsdOnlyAnOlderImageOfTheDiskGoesBack(int length, boolean isImage)
+      throws IOException {
+    Path base =
+        Machine.ROOT.resolveSibling(new FastName(UUID.randomUUID(), Database.INDEX, 1).toString());
+    machine.disk.createDirectory(base);
+    Database.INDEX.setBase(machine.disk, Machine.ROOT, base);
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(1, 300, OLD)).join();
+    }
+    Path volume = machine.volumes().getLast();
+    try (DiskFile file = machine.disk.openForWrite(volume)) {
+      file.truncate(Math.max(0, length));
+    }
+    if (length < 0) {
+      machine.disk.delete(volume);
+    }
+    if (isImage) {
+      machine.disk.delete(Collections.max(machine.files(path -> path.toString().endsWith(".sum"))));
+    }
+
+    try (LogDeviceStore store = machine.open()) {
+      assertThat(store.losses().count()).isEqualTo(isImage ? 0 : 1);
+      assertThat(store.read(KEY).orElseThrow().record().state().data().timestamp())
+          .isEqualTo(Timestamp.ofTicks(isImage ? 200 : 300));
+    }
   }
 }
