@@ -563,7 +563,9 @@ public final class ListingStore implements AutoCloseable {
 
   private void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
     try {
+      database.chain().addTo(batch);
       store.write(batch, mode);
+      database.chain().written();
     } finally {
       ahead.written(batch);
     }

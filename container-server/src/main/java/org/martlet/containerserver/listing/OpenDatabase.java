@@ -27,6 +27,7 @@ record OpenDatabase(
     OptionalLong lostFrom,
     CorruptionMark corruption,
     LossMark loss,
+    Chain chain,
     SettingsCopy copy) {
   private static final byte FORMAT = 2;
 
@@ -56,6 +57,7 @@ record OpenDatabase(
     SettingsCopy copy = new SettingsCopy(log, store);
     try {
       LossMark loss = new LossMark(disk, device);
+      Chain chain = new Chain(store);
       loss.check(store, log);
       checkFormat(store);
       boolean ofKey = isOfKey(store, environment.digestKey());
@@ -73,6 +75,7 @@ record OpenDatabase(
           UnsyncedRows.lostIn(store),
           new CorruptionMark(disk, device),
           loss,
+          chain,
           copy);
     } catch (IOException e) {
       copy.close();

@@ -100,6 +100,10 @@ final class SettingsCopy {
       if (mode == WriteMode.SYNCED || !entries.isEmpty()) {
         note(ManifestSeal.NONE);
       }
+      if (file != null && !entries.isEmpty()) {
+        // Else a database without these settings could pass after a power cut, and replace them.
+        file.force(false);
+      }
     } catch (IOException e) {
       failed(e);
     }
@@ -123,7 +127,7 @@ final class SettingsCopy {
     }
   }
 
-  /// Needs no sync: an older header only claims less.
+  /// An older header only claims less.
   private void note(ManifestSeal manifest) throws IOException {
     if (file != null) {
       SettingsLog.write(file, new SettingsLog.Header(length, sequence, manifest));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
@@ -149,6 +150,26 @@ class ListingRotIT {
       Files.delete(device.resolve(file));
       check("without " + file, device);
     }
+    assertThat(seen).contains(Outcome.SERVED, Outcome.STARTED_EMPTY);
+  }
+
+  /// A server that is killed notes no checksum of the manifest.
+  @Test
+  void noManifestThatIsCutShortAfterACrashMakesAWrongListing() throws Exception {
+    SettingsLog log = new SettingsLog(new RealDisk(), template.resolve("settings.log"));
+    SettingsLog.Header sealed = log.header().orElseThrow();
+    try (DiskFile file = log.disk().openForWrite(log.path())) {
+      SettingsLog.write(
+          file, new SettingsLog.Header(sealed.length(), sealed.sequence(), ManifestSeal.NONE));
+    }
+    Path manifest = Path.of("listings/MANIFEST-%06d".formatted(sealed.manifest().number()));
+
+    // The second half has the tables of the last start, family by family.
+    for (int part = 24; part <= 48; part++) {
+      int left = (int) (sealed.manifest().length() * part / 48);
+      check(left + " bytes", damaged(manifest, bytes -> Arrays.copyOf(bytes, left)));
+    }
+
     assertThat(seen).contains(Outcome.SERVED, Outcome.STARTED_EMPTY);
   }
 

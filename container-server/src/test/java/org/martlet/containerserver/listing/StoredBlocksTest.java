@@ -149,7 +149,8 @@ class StoredBlocksTest {
               List<String> lines = new ArrayList<>();
               try (KeyValueCursor all = stored.cursor(ListingKeys.DIGESTS, KeyRange.all())) {
                 for (boolean more = all.first(); more; more = all.next()) {
-                  if (all.key()[0] == 0 || all.key()[1] == 2) {
+                  if (all.key()[0] == 0
+                      || (all.key()[0] != ListingKeys.anchor()[0] && all.key()[1] == 2)) {
                     lines.add((hex.formatHex(all.key()) + " " + hex.formatHex(all.value())).trim());
                   }
                 }

@@ -23,6 +23,7 @@ import org.martlet.common.replication.RowSpan;
 /// | `listings` | 0, 1 | [DigestKey#check] of the key of all digests |
 /// | `listings` | 0, 2 | how far the correction of [MultipartRows] is |
 /// | `listings` | 0, 3, kind | empty; there until replicas have filled a new database |
+/// | `listings` | 0, 5 | 2 bytes of the last commit's number |
 /// | `listings` | 0, 16 | [BlockLap] |
 /// | `rows` | kind, hash, [RowPlace], [VersionKey] in UTF-8 | a row, see [RowType] |
 /// | `rows` | kind, hash, 2, 8 bytes of the name's hash | [DeletionMark] |
@@ -34,6 +35,7 @@ import org.martlet.common.replication.RowSpan;
 /// | `digests` | kind, 2, hash | empty; there if the listing has ever had a [BlockEnd] |
 /// | `digests` | kind, 2, hash, [VersionKey] in UTF-8 | [BlockEnd] |
 /// | `digests` | 0, [RowPosition] | empty; there while that [BlockEnd] is not settled |
+/// | `digests` | 1; and 1, the last commit's number | empty |
 /// | `due` | hash of a container | [DueReport] |
 /// | `misplaced` | hash of a container | [MisplacedMark] |
 public final class ListingKeys {
@@ -80,6 +82,15 @@ public final class ListingKeys {
   /// The key of the sequence in the objects' log from which rows may not be synced.
   public static byte[] replayFrom() {
     return new byte[] {0, 4};
+  }
+
+  public static byte[] lastCommit() {
+    return new byte[] {0, 5};
+  }
+
+  /// Also the beginning of the key that each commit replaces.
+  public static byte[] anchor() {
+    return new byte[] {1};
   }
 
   public static byte[] filling(ListingKind kind) {
