@@ -17,6 +17,7 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.scan.Devices;
 import org.martlet.clusterclient.scan.PolicyRecords;
 import org.martlet.clusterclient.scan.RecordWalk;
+import org.martlet.clusterclient.scan.StatPage;
 import org.martlet.common.budget.Priority;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectHash;
@@ -24,7 +25,6 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.RebuildState;
 import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.protocol.UpdateBatch;
@@ -163,28 +163,17 @@ final class Rebuild {
   }
 
   private void sendStats(RingDevice source) throws InterruptedException, ReplicaFault {
-    record Page(List<StatUpdate> updates, Optional<ObjectHash> next) {}
     for (Optional<ObjectHash> from = Optional.of(ObjectHash.MIN); from.isPresent(); ) {
-      Page page =
-          devices
-              .calls(source)
-              .get(
-                  RebuildState.PATH + "-stats?from=" + from.get(),
-                  Devices.MAX_ANSWER,
-                  answer ->
-                      new Page(
-                          UpdateBatch.decodeStats(answer.body()),
-                          Optional.ofNullable(answer.headers().get(BackendHeaders.NEXT_HASH))
-                              .map(ObjectHash::parse)));
+      StatPage page = StatPage.of(devices.calls(source), from.get());
       ListMultimap<RingDevice, StatUpdate> sorted =
           Devices.byPrimary(
-              page.updates.stream().filter(update -> isPrimary(source, update)).toList(),
+              page.updates().stream().filter(update -> isPrimary(source, update)).toList(),
               update -> cluster.place(update.account()));
       post(
           Sets.filter(sorted.keySet(), device -> accounts.of(device).isLost()),
           "-stats",
           device -> UpdateBatch.encodeStats(sorted.get(device)));
-      from = page.next;
+      from = page.next();
     }
   }
 

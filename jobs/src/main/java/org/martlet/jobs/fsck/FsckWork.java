@@ -54,6 +54,10 @@ final class FsckWork implements Run.Work<FsckJob> {
     try {
       if (reached.position.phase() == Position.Phase.RECORDS) {
         new RecordPhase(turn).after(reached.position);
+        passed(Position.before(Position.Phase.BUCKETS), 0);
+      }
+      if (reached.position.phase() == Position.Phase.BUCKETS) {
+        new BucketPhase(turn).after(reached.position);
         passed(Position.before(Position.Phase.ROWS), 0);
       }
       if (reached.position.phase() == Position.Phase.ROWS) {

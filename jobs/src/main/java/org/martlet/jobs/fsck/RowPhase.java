@@ -152,6 +152,11 @@ record RowPhase(Turn turn) {
       if (isFirstVisit) {
         turn.tally().add(FsckFinding.of(Kind.BUCKET_CLOSED, container, VersionId.NULL));
       }
+    } else if (turn.order().scope().isEmpty()
+        && !container.account().startsWith(".")
+        && new Verdicts(turn.devices()).about(container) == RowVerdict.NO_CONTAINER
+        && !turn.service().names().wasDeleted(container)) {
+      turn.tally().add(FsckFinding.of(Kind.MISSING, container, VersionId.NULL));
     }
     return List.of();
   }

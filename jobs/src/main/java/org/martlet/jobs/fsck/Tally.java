@@ -99,6 +99,7 @@ final class Tally {
   synchronized FsckReport.Results passed(Position.Phase phase, int items) {
     switch (phase) {
       case RECORDS -> records += items;
+      case BUCKETS -> {}
       case ROWS -> rows += items;
       case FRAGMENTS, END -> fragments += items;
     }

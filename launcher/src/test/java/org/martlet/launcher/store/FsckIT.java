@@ -1,5 +1,6 @@
 package org.martlet.launcher.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +20,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.common.kv.KeyRange;
+import org.martlet.common.kv.KeyValueBatch;
+import org.martlet.common.kv.KeyValueConfig;
+import org.martlet.common.kv.KeyValueCursor;
+import org.martlet.common.kv.KeyValueEngine;
+import org.martlet.common.kv.KeyValueStore;
+import org.martlet.common.kv.LogUse;
+import org.martlet.common.kv.WriteMode;
+import org.martlet.common.model.ByteSize;
+import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Checked;
@@ -142,6 +153,8 @@ class FsckIT {
     }
     site.start();
     Stream.of(requests).forEach(site::must);
+    // A row stays due until its listing is synced, and the status counts it only after a pass.
+    site.must(Call.swift("POST", "").with("X-Account-Meta-Sync", "now"));
     world.await("the delivery of rows", () -> site.site.first().status().outbox().due() == 0);
     site.stop();
     for (Path file : filesOf(disk, files)) {
@@ -284,5 +297,45 @@ class FsckIT {
               assertThat(refused.code()).isEqualTo(2);
               assertThat(refused.errors()).contains(message);
             });
+  }
+
+  /// Renames the only disk's row of a bucket in its account, as no request can.
+  private void renameRow(String from, String to) throws Exception {
+    site.stop();
+    try (KeyValueEngine engine =
+            new KeyValueEngine(new KeyValueConfig(ByteSize.ofMiB(16), ByteSize.ofMiB(8), 2, 64));
+        KeyValueStore store =
+            engine.open(
+                site.disks().getFirst().resolve("listings"), ListingKeys.FAMILIES, LogUse.ALWAYS)) {
+      KeyValueBatch batch = store.newBatch();
+      try (KeyValueCursor rows =
+          store.cursor(ListingKeys.ROWS, KeyRange.startingWith(new byte[] {'a'}))) {
+        for (boolean more = rows.first(); more; more = rows.next()) {
+          String key = new String(rows.key(), ISO_8859_1);
+          if (key.endsWith("\0" + from) || key.endsWith("\1" + from)) {
+            batch.delete(ListingKeys.ROWS, rows.key());
+            batch.put(ListingKeys.ROWS, key.replace(from, to).getBytes(ISO_8859_1), rows.value());
+          }
+        }
+      }
+      assertThat(batch.isEmpty()).isFalse();
+      store.write(batch, WriteMode.SYNCED);
+    }
+    site.start();
+  }
+
+  @Test
+  void anAccountListsItsBucketsAndNoOthers() throws Exception {
+    open("disks=1x1");
+    site.live(Duration.ofDays(1));
+    renameRow("history", "phantom");
+
+    assertThat(findings()).containsExactlyInAnyOrder("unlisted history/", "missing phantom/");
+    assertThat(findings("--repair"))
+        .containsExactlyInAnyOrder("repaired history/", "missing phantom/");
+
+    site.must(Call.s3("PUT", "/phantom"));
+    assertThat(site.must(Call.swift("GET", "")).text()).isEqualTo("files\nhistory\nphantom\n");
+    assertThat(findings()).isEmpty();
   }
 }
