@@ -40,7 +40,14 @@ public final class Buckets {
   }
 
   private static boolean isMissing(Account account, String name) throws Refused {
-    return !exists(account.swift("HEAD", "/" + name, new Headers()));
+    HttpResponse<String> head = account.swift("HEAD", "/" + name, new Headers());
+    // A closed bucket answers 503 until an operator reopens it, but its account lists it.
+    return !(head.statusCode() == 503 && isListed(account, name)) && !exists(head);
+  }
+
+  private static boolean isListed(Account account, String name) throws Refused {
+    String first = "?format=plain&limit=1&prefix=" + name;
+    return UserApi.body(account.swift("GET", first, new Headers())).strip().equals(name);
   }
 
   /// Whether the name of a bucket that the account lacks leads to another account.

@@ -73,7 +73,7 @@ public final class BlockUpkeep {
   ///
   /// @return false if there was no work
   public boolean step() throws ListingFault {
-    if (store.complaint().isPresent()) {
+    if (!store.isOfKey()) {
       return false;
     }
     boolean hasSettled = commit(find(this::settle));

@@ -187,9 +187,27 @@ public final class ListingStore implements AutoCloseable {
   }
 
   /// A problem for the operator that does not prevent the listings from being served: the digests
-  /// were made with another key, so replicas find a difference every time, and compare all rows.
+  /// were made with another key, so replicas find a difference every time, and compare all rows;
+  /// or the settings have no copy.
   public Optional<String> complaint() {
+    if (database.copy().isMissing()) {
+      return Optional.of(
+          "settings.log cannot be written, so the buckets' settings have no copy on the disk: remove"
+              + " the cause that the server's log names");
+    }
     return ofKey ? Optional.empty() : Optional.of(OTHER_KEY);
+  }
+
+  /// Whether the digests were made with the cluster's key.
+  public boolean isOfKey() {
+    return ofKey;
+  }
+
+  /// Writes the copy of the settings if that has failed before; then it blocks on the device.
+  public void mendCopy() {
+    if (offline == null && database.copy().isMissing()) {
+      database.copy().retry();
+    }
   }
 
   /// How many batches were written since the database was opened; never blocks.

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps a [SettingsLog] on the data disk in step with the listing database.
 ///
-/// - Errors: none. If the file cannot be written, it is removed, lest old settings come back. The
-///   next change of any settings writes it anew.
-/// - Threads: the committer; [#closed] any.
+/// - Errors: none. If the file cannot be written, it is removed, lest old settings come back. It
+///   then [#isMissing] until [#retry] or a change of any settings writes it anew.
+/// - Threads: any; all but [#closed] and [#isMissing] block on the device.
 final class SettingsCopy {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsCopy.class);
   private static final long SLACK_BYTES = 256 << 10;
@@ -37,6 +37,7 @@ final class SettingsCopy {
   private final KeyValueStore store;
   private final Set<ObjectPath> closed = ConcurrentHashMap.newKeySet();
   private @Nullable DiskFile file;
+  private volatile boolean isMissing;
   private long length;
   private long rewriteFrom;
   private long sequence;
@@ -74,6 +75,20 @@ final class SettingsCopy {
     }
   }
 
+  boolean isMissing() {
+    return isMissing;
+  }
+
+  synchronized void retry() {
+    try {
+      if (isMissing) {
+        rewrite();
+      }
+    } catch (IOException e) {
+      failed(e);
+    }
+  }
+
   /// The containers whose settings are lost.
   Set<ObjectPath> closed() {
     return closed;
@@ -88,7 +103,7 @@ final class SettingsCopy {
   }
 
   /// Follows a write of the database. The entries are durable on return.
-  void written(List<SettingsLog.Entry> entries, WriteMode mode) {
+  synchronized void written(List<SettingsLog.Entry> entries, WriteMode mode) {
     entries.forEach(this::follow);
     try {
       if (mode == WriteMode.SYNCED) {
@@ -158,12 +173,12 @@ final class SettingsCopy {
     close();
     file = disk.openForWrite(log.path());
     length = end;
+    isMissing = false;
     rewriteFrom = 2 * end + SLACK_BYTES;
     disk.syncDirectory(Objects.requireNonNull(fresh.getParent()));
   }
 
   private void failed(IOException cause) {
-
     close();
     try {
       log.disk().delete(log.path());
@@ -171,11 +186,14 @@ final class SettingsCopy {
     } catch (IOException e) {
       cause.addSuppressed(e);
     }
-    LOG.warn("the buckets' settings have no copy in {} now", log.path(), cause);
+    if (!isMissing) {
+      LOG.warn("the buckets' settings have no copy in {} now", log.path(), cause);
+    }
+    isMissing = true;
   }
 
   /// Call this when the database is closed.
-  void seal(Path device) {
+  synchronized void seal(Path device) {
     try {
       note(ManifestSeal.of(log.disk(), Database.LISTINGS.directory(log.disk(), device)));
     } catch (IOException e) {
@@ -183,7 +201,7 @@ final class SettingsCopy {
     }
   }
 
-  void close() {
+  synchronized void close() {
     try {
       if (file != null) {
         file.close();

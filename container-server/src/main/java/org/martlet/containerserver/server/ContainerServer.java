@@ -415,6 +415,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private void report(ListingDevice device) {
     try {
       device.measureSpace();
+      if (device.state() instanceof DeviceState.Online online) {
+        online.store().mendCopy();
+      }
       recount(device);
       if (!device.isLost()) {
         reporter.pass(device);

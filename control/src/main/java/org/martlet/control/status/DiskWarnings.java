@@ -107,7 +107,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           Findings.some(lost.stream().map(Disk::about).toList()),
           "listings were lost, and are being rebuilt from the objects; until then, requests can get 503",
           Remedy.of(
-              "bring back the machines and disks that are away, or replace those that are dead, and wait; the servers' logs show the progress"));
+              "bring back the machines and disks that are away, or replace those that are dead, and wait; the servers' logs show the progress. A full disk needs room first: remove its listings.corrupt-…"));
     }
     if (clues.damage().hasClosedBuckets()) {
       found.add(
@@ -444,8 +444,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
                 disk,
                 Level.WARNING,
                 "its listings are served, but " + device.reason(),
-                Remedy.of(
-                    "no data is in danger, but replication works harder, the more so for large buckets")));
+                Remedy.of("no data is lost, and clients are served; do as this warning says")));
       }
     }
     if (disk.listings().stream().anyMatch(device -> device.state().equals("opening"))) {

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.cli.declare.Buckets;
+import org.martlet.cli.user.UserApi;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -258,5 +260,68 @@ class RebuiltListingsIT {
     assertThat(site.must(Call.s3("GET", "/history?versions")).text()).isEqualTo(versions);
     assertThat(site.must(Call.s3("GET", "/history?versioning")).text()).contains("Enabled");
     assertThat(site.send(Call.s3("DELETE", held)).status()).isEqualTo(403);
+  }
+
+  @Test
+  void aClosedBucketHoldsUpNoStartThatNamesIt() throws IOException {
+    fill("1x1");
+    restart(
+        disk -> {
+          ListingDamage.DELETED.hit(disk);
+          Files.delete(disk.resolve("settings.log"));
+        });
+
+    List<String> taken =
+        world.call(
+            "the first buckets",
+            () -> {
+              try (UserApi api = UserApi.asCluster(site.site.first().home.clusterFile())) {
+                return Buckets.ensure(api, "main", List.of("files"));
+              } catch (UserApi.Refused e) {
+                throw new AssertionError(e);
+              }
+            });
+
+    assertThat(taken).isEmpty();
+    assertThat(site.send(Call.s3("GET", "/files")).status()).isEqualTo(503);
+  }
+
+  @Test
+  void aRebuildLeavesTheReserveForDeletions() throws IOException {
+    fill("1x1");
+    List<String> before = shown();
+    site.stop();
+    ListingDamage.DELETED.hit(site.disks().getFirst());
+    site.site.first().showFree(0.0015);
+    site.site.first().launch();
+    world.await("the loss", () -> site.complaints().toString().contains("LISTINGS_REBUILDING"));
+    site.runServices();
+    assertThat(site.send(Call.swift("GET", "/files")).status()).isEqualTo(503);
+
+    // Still too full for uploads.
+    site.site.first().showFree(0.003);
+    site.awaitListings();
+
+    assertThat(shown()).isEqualTo(before);
+  }
+
+  @Test
+  void settingsWithoutTheirCopyAreAWarning() throws IOException {
+    fill("1x1");
+    Path obstacle = site.disks().getFirst().resolve("settings.log.new/obstacle");
+    restart(
+        disk -> {
+          Files.delete(disk.resolve("settings.log"));
+          Files.createDirectories(obstacle);
+        });
+    assertThat(site.complaints())
+        .anyMatch(line -> line.matches("LISTINGS_IMPAIRED.*settings.log.*"));
+
+    Files.delete(obstacle);
+
+    world.await("the copy", () -> !site.complaints().toString().contains("LISTINGS_IMPAIRED"));
+    List<String> before = shown();
+    restart(ListingDamage.DELETED::hit);
+    assertThat(shown()).isEqualTo(before);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.martlet.common.budget.Priority;
+import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
@@ -68,6 +69,10 @@ public record RebuildHandler(
       throws IOException, ListingFault {
     DeviceState.Online online = device.online();
     Restoration restoration = new Restoration(online.store());
+    if (asked.matches("POST rebuild-(settings|rows|stats)")) {
+      // Clients must be able to make room afterwards.
+      device.checkSpace(SpaceUse.CLEANUP);
+    }
     switch (asked) {
       case "GET rebuild" -> {
         return Response.json(state(device));

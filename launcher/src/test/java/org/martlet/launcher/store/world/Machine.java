@@ -136,9 +136,15 @@ public final class Machine {
                 .set("server", "drain", "10 ms")
                 .set("reports", "interval", "100 ms"));
     // However full the host is.
+    showFree(1);
+  }
+
+  /// @param share of each disk
+  public void showFree(double share) {
+    DiskSpace space = new DiskSpace((long) (share * DISK_BYTES), DISK_BYTES);
     for (Path directory : disks) {
-      disk.showSpace(
-          home.devices().resolve(directory.getFileName()), new DiskSpace(DISK_BYTES, DISK_BYTES));
+      disk.showSpace(home.devices().resolve(directory.getFileName()), space);
+      disk.showSpace(directory, space);
     }
   }
 
