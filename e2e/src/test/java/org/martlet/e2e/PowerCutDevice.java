@@ -353,8 +353,12 @@ final class PowerCutDevice implements AutoCloseable {
 
   private List<Path> quarantined() throws IOException {
     try (Stream<Path> found = Files.list(image.mountPoint().resolve("quarantine"))) {
-      // A start keeps the torn end of the log there.
-      return found.filter(file -> !file.getFileName().toString().startsWith("log-")).toList();
+      // A start keeps a torn end of the log there, with the uploads that it may have named.
+      List<Path> all = found.toList();
+      boolean wasTorn = all.stream().anyMatch(file -> file.toString().contains("/log-"));
+      return all.stream()
+          .filter(file -> !wasTorn || !file.getFileName().toString().matches("(log|blob)-.*"))
+          .toList();
     }
   }
 

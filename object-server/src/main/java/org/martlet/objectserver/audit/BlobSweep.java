@@ -35,6 +35,15 @@ public record BlobSweep(BlobFiles blobs, ObjectIndex index) {
     return deleted;
   }
 
+  /// Moves such files to quarantine instead.
+  public void quarantine(Collection<Long> suspects) throws IOException {
+    for (long id : suspects) {
+      if (!index.isReferenced(id)) {
+        blobs.quarantine(id);
+      }
+    }
+  }
+
   /// Removes all files of a directory to which no object refers.
   ///
   /// @param logIsWhole false if records may have been lost. Then a file that is not in the index

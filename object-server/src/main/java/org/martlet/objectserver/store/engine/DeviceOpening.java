@@ -216,6 +216,10 @@ final class DeviceOpening {
     BlobFiles blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
     BlobSweep sweep = new BlobSweep(blobs, index);
     boolean logIsWhole = !rebuilds && replay.damagedBytes() == 0;
+    if (remains.hasMetAny() && noted.isPresent()) {
+      // The end that was cut off may have been the acknowledged record of one of these.
+      sweep.quarantine(noted.get().ids());
+    }
     long swept =
         logIsWhole && noted.isPresent() && replay.releasedBlobs().isPresent()
             ? sweep.delete(noted.get().ids())

@@ -23,12 +23,18 @@ final class Remains {
   private final VolumeDirectory volumes;
   private final Path quarantine;
   private final DeviceHealth health;
+  private boolean hasMetAny;
 
   Remains(Disk disk, Path root, DeviceFormat format, DeviceHealth health) {
     this.health = health;
     this.disk = disk;
     this.volumes = new VolumeDirectory(disk, root.resolve(DeviceOpening.VOLUMES), format.device());
     this.quarantine = root.resolve(DeviceOpening.QUARANTINE);
+  }
+
+  /// Whether [#keep] has met anything but zeros.
+  synchronized boolean hasMetAny() {
+    return hasMetAny;
   }
 
   /// Leaves out the zeros at the end. The copy is durable on return.
@@ -43,6 +49,7 @@ final class Remains {
           end = piece.get(i) == 0 ? end : at + i + 1;
         }
       }
+      hasMetAny |= end > from;
       if (end == from || (disk.exists(copy) && disk.entry(copy).bytes() >= end - from)) {
         return;
       }

@@ -236,4 +236,19 @@ class LossRecordTest {
           .isEqualTo(Timestamp.ofTicks(isImage ? 200 : 300));
     }
   }
+
+  @Test
+  void aLargeBodyOutlastsItsDamagedEntryAtTheEndOfACrash() throws IOException {
+    Machine crashed;
+    try (LogDeviceStore store = machine.open()) {
+      Samples.putBlob(store, 2, 300, Samples.body(3, 300_000));
+      crashed = machine.asAfter(CrashChoice.keepNothing());
+    }
+    crashed.flip(crashed.volumes().getLast(), VolumeInfo.FIRST_RECORD + 10);
+
+    try (LogDeviceStore store = crashed.open()) {
+      assertThat(store.recovery().indexRebuilt()).isFalse();
+      assertThat(crashed.files(path -> path.toString().contains("/quarantine/blob-"))).hasSize(1);
+    }
+  }
 }
