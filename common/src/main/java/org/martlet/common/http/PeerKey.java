@@ -8,6 +8,14 @@ public interface PeerKey {
   /// Adds a signature to the request's headers.
   void sign(Endpoint to, Request request);
 
+  /// Adds the sender's time to a request that goes over a link.
+  default void date(Headers headers) {}
+
+  /// Whether the sender's clock is as near to this one as a signature demands.
+  default boolean isTimely(Headers headers) {
+    return true;
+  }
+
   /// The answer to a server's challenge.
   ///
   /// @param host the server, as the client names it

@@ -77,6 +77,20 @@ public final class BackendSignature implements PeerKey {
   }
 
   @Override
+  public void date(Headers headers) {
+    if (secret != null) {
+      headers.set(BackendHeaders.DATE, Long.toString(clock.instant().getEpochSecond()));
+    }
+  }
+
+  /// Earlier releases send no date over a link.
+  @Override
+  public boolean isTimely(Headers headers) {
+    String date = headers.get(BackendHeaders.DATE);
+    return secret == null || date == null || timely(date);
+  }
+
+  @Override
   public byte[] prove(String host, String challenge) {
     return secret == null ? new byte[0] : secret.sign(LINK, linkMessage(host, challenge));
   }

@@ -57,6 +57,7 @@ final class LinkCall implements HttpClient.Call {
 
   Frame.Ask ask(int id) {
     SingleChunkBody body = (SingleChunkBody) request.body();
+    key.date(request.headers());
     return new Frame.Ask(id, request.method(), request.target(), request.headers(), body.content());
   }
 

@@ -127,12 +127,16 @@ final class ServerLink extends LinkEnd implements ServerState.Guest {
     return isGood;
   }
 
+  /// A request from a machine with a wrong clock goes back to HTTP, which refuses it.
   private void begin(Frame.Ask ask, int bytes) {
     Request request =
         new Request(
             ask.method(), ask.target(), ask.headers().set("Host", host), Body.of(ask.body()));
     Optional<LocalVisit> visit =
-        held + bytes <= MAX_HELD && server.heads().isAmple() && memory.hold(held + bytes)
+        key.isTimely(ask.headers())
+                && held + bytes <= MAX_HELD
+                && server.heads().isAmple()
+                && memory.hold(held + bytes)
             ? door.enter(request, client, this::closeNow)
             : Optional.empty();
     held += bytes;
