@@ -24,7 +24,7 @@ public final class RefusedCredential {
 
   /// While no log-in may be tried, a text for operators that says so.
   public synchronized Optional<String> pause() {
-    return pause.lasts(clock.instant()) ? Optional.of(text()) : Optional.empty();
+    return BACKOFF.lasts(pause, clock.instant()) ? Optional.of(text()) : Optional.empty();
   }
 
   /// @return as [#pause]

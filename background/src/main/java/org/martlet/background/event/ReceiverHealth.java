@@ -25,7 +25,7 @@ final class ReceiverHealth {
   }
 
   synchronized boolean isPaused(Instant now) {
-    return pause.lasts(now);
+    return BACKOFF.lasts(pause, now);
   }
 
   /// The last failure of the receiver, until it accepts something again.

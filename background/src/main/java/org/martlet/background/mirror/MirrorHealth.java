@@ -98,7 +98,7 @@ final class MirrorHealth {
   }
 
   synchronized boolean isPaused(Instant now) {
-    return isDown() && pause.lasts(now);
+    return isDown() && BACKOFF.lasts(pause, now);
   }
 
   /// How long an entry that was left rests.

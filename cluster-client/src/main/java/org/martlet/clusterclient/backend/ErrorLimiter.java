@@ -148,6 +148,6 @@ public final class ErrorLimiter {
   }
 
   private boolean isOver(Errors errors, Instant now) {
-    return Duration.between(errors.last, now).compareTo(rule.interval) > 0;
+    return Duration.between(errors.last, now).abs().compareTo(rule.interval) > 0;
   }
 }

@@ -30,9 +30,14 @@ public record ExponentialBackoff(Duration first, Duration longest, double factor
     return grown(pause, factor);
   }
 
+  /// A pause that would end later than any can comes from a clock that has been set back since.
+  public boolean lasts(Pause pause, Instant now) {
+    return pause.lasts(now) && !pause.lasts(now.plus(longest));
+  }
+
   /// A failure during a pause does not count: its attempt began before the pause.
   public Pause failed(Pause before, Instant now) {
-    return before.lasts(now)
+    return lasts(before, now)
         ? before
         : new Pause(before.failures + 1, now.plus(pause(before.failures)));
   }

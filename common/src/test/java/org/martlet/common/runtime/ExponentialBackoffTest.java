@@ -22,6 +22,15 @@ class ExponentialBackoffTest {
   }
 
   @Test
+  void aPauseEndsWhenTheClockIsSetFarBack() {
+    Instant ahead = Instant.EPOCH.plus(Duration.ofDays(365));
+    Pause pause = backoff.failed(Pause.NONE, ahead);
+
+    assertThat(backoff.lasts(pause, ahead)).isTrue();
+    assertThat(backoff.lasts(pause, Instant.EPOCH)).isFalse();
+  }
+
+  @Test
   void aFailureDuringAPauseDoesNotProlongIt() {
     Pause first = backoff.failed(Pause.NONE, Instant.EPOCH);
 

@@ -111,7 +111,7 @@ final class ContainerSender {
 
   /// Whether [#retry] would be refused because the last attempts failed.
   synchronized boolean isBackingOff() {
-    return clock.millis() < retryAt;
+    return isAhead(retryAt, config.retryMax());
   }
 
   boolean isFull() {
@@ -120,7 +120,13 @@ final class ContainerSender {
 
   /// Whether clients should not wait for the device.
   synchronized boolean isBypassed() {
-    return clock.millis() < bypassUntil;
+    return isAhead(bypassUntil, config.bypass());
+  }
+
+  /// A moment that is further ahead comes from a clock that has been set back since.
+  private boolean isAhead(long millis, Duration most) {
+    long now = clock.millis();
+    return now < millis && millis - now <= most.toMillis();
   }
 
   /// How many milliseconds a client may wait for a row.

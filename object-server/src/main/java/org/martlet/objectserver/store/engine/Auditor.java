@@ -127,7 +127,7 @@ final class Auditor implements Scrubber {
   /// passed.
   private boolean isDue() {
     boolean begun = note.volume() != 0 || note.blob() != 0;
-    return begun || clock.millis() - note.finishedMillis() >= interval.toMillis();
+    return begun || Math.abs(clock.millis() - note.finishedMillis()) >= interval.toMillis();
   }
 
   /// Finishes the current pass, or makes a whole new one.
