@@ -21,6 +21,7 @@ import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.Page;
 import org.martlet.common.work.ReapableAccounts.Deleted;
 import org.martlet.storageservice.container.ListingPart;
@@ -78,7 +79,9 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
   private void reap(LocalDevice<?> device, Deleted account) throws ReplicaFault {
     progress().endIfPaused();
     Instant due = account.deleted().toInstant().plus(config.delayReaping());
-    if (clock().instant().isBefore(due)) {
+    Instant now =
+        config.delayReaping().isZero() ? clock().instant() : WitnessedClock.proven(clock());
+    if (now.isBefore(due)) {
       progress().left();
       return;
     }

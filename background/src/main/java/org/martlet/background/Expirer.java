@@ -23,6 +23,7 @@ import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.ExpiringObjects.Expiring;
 import org.martlet.common.work.Page;
 
@@ -67,7 +68,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
 
   @Override
   protected void pass(LocalDevice<ExpiringSource> device) throws ReplicaFault {
-    long due = clock().instant().minus(config.grace()).getEpochSecond();
+    long due = WitnessedClock.proven(clock()).minus(config.grace()).getEpochSecond();
     Page.eachPage(
         after -> device.source().expiring(due, after, PAGE),
         objects -> {

@@ -22,6 +22,7 @@ import org.martlet.common.protocol.ListedRows;
 import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.LoopTimer;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
@@ -96,7 +97,7 @@ public final class HorizonWatch implements AutoCloseable {
 
   /// Takes one reading.
   public void read() throws HttpFault, ReplicaFault, InterruptedException {
-    Instant now = clock.instant();
+    Instant now = WitnessedClock.proven(clock);
     if (first("").isEmpty()) {
       known = new Horizon(now, Optional.empty());
       return;
@@ -125,7 +126,7 @@ public final class HorizonWatch implements AutoCloseable {
   }
 
   private boolean seemsAbandoned(Hold hold) throws ReplicaFault {
-    return hold.since().toInstant().plus(LONGEST_BEGINNING).isBefore(clock.instant())
+    return hold.since().toInstant().plus(LONGEST_BEGINNING).isBefore(WitnessedClock.proven(clock))
         && !hold.isNeededBy(ContainerInfo.of(majorities.settings(hold.bucket())));
   }
 

@@ -114,6 +114,7 @@ class BucketRestoreProbeIT {
           PATIENCE,
           () -> bucket.api(bucket.swift(), "GET", "restores/1", "").contains("done"));
     }
+    FakeClock.forgetLastRun(data);
     try (LocalCluster cluster =
         LocalCluster.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"))) {
       RestoredBucket bucket = bucket(cluster, cluster.url(), "restored");

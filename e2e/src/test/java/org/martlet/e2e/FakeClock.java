@@ -1,8 +1,13 @@
 package org.martlet.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Starts servers with a clock that is ahead of the machine's, or behind it. It needs Debian's
 /// package `faketime`.
@@ -14,6 +19,17 @@ public final class FakeClock {
 
   public static boolean isPossible() {
     return Files.exists(LIBRARY);
+  }
+
+  /// Removes the disks' notes of the time, so that the next start believes its clock at once.
+  public static void forgetLastRun(Path data) throws IOException {
+    try (Stream<Path> files = Files.walk(data)) {
+      List<Path> notes = files.filter(file -> file.toString().endsWith(".clock")).toList();
+      assertThat(notes).as("the notes of the time below %s", data).isNotEmpty();
+      for (Path note : notes) {
+        Files.delete(note);
+      }
+    }
   }
 
   /// Variables for the start of a server.

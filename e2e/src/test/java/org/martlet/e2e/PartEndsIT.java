@@ -71,6 +71,7 @@ class PartEndsIT {
       upload(s3, "plain", "open", 7, false);
       assertThat(parts(data)).containsExactlyInAnyOrder(1L, 2L, 3L, 4L, 5L, 6L, 7L);
     }
+    FakeClock.forgetLastRun(data);
     Map<String, String> later = new HashMap<>(FakeClock.environment("+3d"));
     later.putAll(QUICK);
     try (LocalCluster then = LocalCluster.up(data, later)) {

@@ -26,6 +26,7 @@ import org.martlet.cli.ring.SecretCommand;
 import org.martlet.cli.salvage.SalvageCommand;
 import org.martlet.cli.segments.SegmentsCommand;
 import org.martlet.cli.status.AccountsCommand;
+import org.martlet.cli.status.ConfirmClockCommand;
 import org.martlet.cli.status.FinalizeCommand;
 import org.martlet.cli.status.FsckCommand;
 import org.martlet.cli.status.JobsCommand;
@@ -187,6 +188,7 @@ public final class Martlet implements Runnable {
             new ReplicationCommand(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
+            new ConfirmClockCommand(),
             new SalvageCommand(new RealDisk()),
             new FinalizeCommand(),
             new SecretCommand(),

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver;
 
 import com.google.common.base.Ticker;
+import java.time.InstantSource;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.front.Rule;
 import org.martlet.proxyserver.swift.ReadOnly;
@@ -15,11 +16,11 @@ import org.martlet.storageservice.container.CachedInfo;
 /// @param readOnly refuses changes of read-only accounts
 /// @param rates limits the rate of changes
 record OperatorRules(NameCheck names, ReadOnly readOnly, RateLimits rates) implements Rule {
-  static OperatorRules of(ProxyServerConfig config, CachedInfo cache) {
+  static OperatorRules of(ProxyServerConfig config, CachedInfo cache, InstantSource clock) {
     RulesConfig rules = config.rules();
     return new OperatorRules(
         new NameCheck(rules.nameCheck()),
-        new ReadOnly(config.access().readOnly()),
+        new ReadOnly(config.access().readOnly(), clock),
         new RateLimits(rules.rateLimits(), cache, Ticker.systemTicker(), Thread::sleep));
   }
 

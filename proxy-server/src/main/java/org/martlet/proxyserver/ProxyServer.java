@@ -117,7 +117,7 @@ public final class ProxyServer implements AutoCloseable {
     AccessControl access =
         AccessControl.of(config, cluster, services, environment(process, requests));
     countFailures(process.meters(), access.users());
-    OperatorRules rules = OperatorRules.of(config, services.cache());
+    OperatorRules rules = OperatorRules.of(config, services.cache(), process.clock());
     Reloadable reloadable = new Reloadable(accessLog, rules);
     S3Api s3 = s3(config, cluster, services, access, rules, requests);
     Filter.Next swift =

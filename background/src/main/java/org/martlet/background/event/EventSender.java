@@ -18,6 +18,7 @@ import org.martlet.background.backend.Workers;
 import org.martlet.common.event.EventReceiver;
 import org.martlet.common.event.Webhook;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.runtime.WitnessedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,7 +86,7 @@ public final class EventSender extends DeviceService<EventSource> {
   protected void pass(LocalDevice<EventSource> device) throws ReplicaFault {
     Backlog backlog = backlogs.computeIfAbsent(device.name(), name -> new Backlog());
     Instant began = clock().instant();
-    boolean whole = !health.isPaused(began) && !began.isBefore(backlog.next);
+    boolean whole = !health.isPaused(began) && !WitnessedClock.isToCome(backlog.next, began);
     Left left = whole ? new Left() : new Left(backlog.waiting, backlog.oldest);
     long after = whole ? 0 : backlog.tail;
     tellProblem();
@@ -177,7 +178,7 @@ public final class EventSender extends DeviceService<EventSource> {
 
   /// Decides whether to drop an event, because it is too old or too many wait.
   private boolean isGivenUp(QueuedEvent event, Backlog backlog, Left left) {
-    boolean tooOld = event.time().isBefore(clock().instant().minus(receiver.keep()));
+    boolean tooOld = event.time().isBefore(WitnessedClock.proven(clock()).minus(receiver.keep()));
     boolean tooMany = left.count >= receiver.queue();
     if (!tooOld && !tooMany) {
       left.add(event);

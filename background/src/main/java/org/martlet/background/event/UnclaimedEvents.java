@@ -10,6 +10,7 @@ import org.martlet.background.DeviceService;
 import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.DeviceQueue;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.runtime.WitnessedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class UnclaimedEvents extends DeviceService<EventSource> {
 
   @Override
   protected void pass(LocalDevice<EventSource> device) throws ReplicaFault {
-    Instant oldest = clock().instant().minus(KEPT);
+    Instant oldest = WitnessedClock.proven(clock()).minus(KEPT);
     long after = 0;
     int kept = 0;
     DeviceQueue.Page<QueuedEvent> page;

@@ -23,6 +23,7 @@ import org.martlet.common.model.Sha256;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.AgedObjects.Aged;
 import org.martlet.common.work.Page;
 
@@ -131,7 +132,8 @@ abstract class RuleService extends DeviceService<AgedSource> {
     Done done = completed.get(task);
     if (done == null
         || !done.digest.equals(digest)
-        || done.round.today != Days.of(clock().instant().minus(BackendSignature.WINDOW))) {
+        || done.round.today
+            != Days.of(WitnessedClock.proven(clock()).minus(BackendSignature.WINDOW))) {
       return false;
     }
     return !done.leftToOthers

@@ -21,6 +21,7 @@ import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.MirrorQueues;
 import org.martlet.storageservice.container.Failure;
 import org.slf4j.Logger;
@@ -101,7 +102,7 @@ final class Feed {
 
   private void run(int room) {
     try {
-      for (boolean more = !now().isBefore(nextRound); more; ) {
+      for (boolean more = !WitnessedClock.isToCome(nextRound, now()); more; ) {
         more = round(room);
         fault = Optional.empty();
         reportGaps();
@@ -225,7 +226,7 @@ final class Feed {
   private void reportGaps() throws ReplicaFault, InterruptedException {
     Map<LocalDevice<DeviceQueues>, MirrorQueues.Backlog> seen = backlogs;
     boolean hasDropped = seen.values().stream().anyMatch(one -> one.gap().isPresent());
-    if (now().isBefore(nextGap) || !(hasDropped || health.hasNewRefusal())) {
+    if (WitnessedClock.isToCome(nextGap, now()) || !(hasDropped || health.hasNewRefusal())) {
       return;
     }
     nextGap = now().plus(BETWEEN_GAPS);

@@ -24,6 +24,7 @@ import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.MirrorEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -213,7 +214,7 @@ final class Replicas {
   private <T> void withEach(
       Map<RingDevice, T> work, Workers.Step<Map.Entry<RingDevice, T>> request) {
     Instant now = clock.instant();
-    silent.values().removeIf(now::isAfter);
+    silent.values().removeIf(end -> !WitnessedClock.isToCome(end, now));
     workers.each(
         work.entrySet().stream().filter(one -> !silent.containsKey(one.getKey())).toList(),
         one -> {

@@ -29,6 +29,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.work.Page;
 
 /// Removes unreferenced segments of large objects from containers whose owners want this.
@@ -251,7 +252,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
 
   private void clear(List<SegmentContainer> group) throws ReplicaFault {
     progress().endIfPaused();
-    Instant now = clock().instant();
+    Instant now = WitnessedClock.proven(clock());
     SegmentScan scan = new SegmentScan(backends, group, config.concurrency(), clock());
     Predicate<SegmentScan.Segment> hasWaited =
         segment ->
@@ -269,7 +270,7 @@ public final class SegmentRemover extends DeviceService<ContainerSource> {
         });
     for (SegmentContainer container : group) {
       ObjectPath path = container.path();
-      probation(path).endRound(clock().instant());
+      probation(path).endRound(WitnessedClock.latest(clock()));
       share(path).containers.put(path, period(path, 0));
     }
     if (ripe.isEmpty()) {

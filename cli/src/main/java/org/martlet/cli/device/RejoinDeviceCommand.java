@@ -28,8 +28,8 @@ import picocli.CommandLine.Option;
           + " must be stopped.",
       "The other devices may have forgotten deletions that this one missed: it would bring the"
           + " deleted objects back. If the others have served meanwhile, use --discard-stale: they"
-          + " then send the device everything that it should have. If all were away together, use"
-          + " --trust: nobody else has the data."
+          + " then send the device everything that it should have. If all were away together,"
+          + " their servers accept them when they hear each other. If they cannot, use --trust."
     },
     footer = {
       "",

@@ -44,18 +44,6 @@ public final class ReplicationCommand extends DirectCommand {
             "POST",
             "/replication/" + what,
             lenient(ReplicationReport.class));
-    answers.forEach(
-        (node, reply) -> {
-          if (reply.fault() == null) {
-            out.println(node + ": " + what);
-          } else {
-            err.println("martlet: " + node + ": " + reply.fault());
-          }
-        });
-    long failed = answers.values().stream().filter(reply -> reply.fault() != null).count();
-    if (failed == 0) {
-      return WELL;
-    }
-    return failed == answers.size() ? NO_ANSWER : UNWELL;
+    return report(answers, what, out, err);
   }
 }

@@ -193,7 +193,8 @@ class OldDiskTest implements HttpClient {
                   () -> new LinkedHashMap<>(Map.of("object", RING)), at -> at.host().equals(host)),
               NodeClient.over(OldDiskTest.this, cluster, Duration.ofMinutes(1)),
               BackendSignature.none(InstantSource.system()),
-              cluster.ringSeal());
+              cluster.ringSeal(),
+              cluster.clock());
       ServedDevices devices =
           new ServedDevices(root.resolve(host), List.of(), false, RejoinRule.DEFAULT);
       watch =

@@ -76,7 +76,7 @@ class RejoinDeviceCommandTest {
       assertThat(found.map(path -> path.getFileName().toString()))
           .contains("00000001.vol", "CURRENT");
     }
-    RejoinRule.DEFAULT.check(lastPass("object"), d1, Instant.now());
+    RejoinRule.DEFAULT.check(lastPass("object"), d1, Instant::now);
     assertThat(out.toString()).contains("is empty now").contains("quarantine");
   }
 
@@ -84,8 +84,8 @@ class RejoinDeviceCommandTest {
   void trustKeepsTheData() throws IOException {
     assertThat(rejoin("--trust", d1.toString())).isZero();
     assertThat(d1.resolve("volumes/00000001.vol")).exists();
-    RejoinRule.DEFAULT.check(lastPass("object"), d1, Instant.now());
-    RejoinRule.DEFAULT.check(lastPass("container"), d1, Instant.now());
+    RejoinRule.DEFAULT.check(lastPass("object"), d1, Instant::now);
+    RejoinRule.DEFAULT.check(lastPass("container"), d1, Instant::now);
     assertThat(out.toString()).contains("takes part again");
   }
 

@@ -174,6 +174,7 @@ class OneCauseTest {
             remedies,
             Optional.empty(),
             Map.of(),
+            Map.of(),
             Damage.NONE);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }

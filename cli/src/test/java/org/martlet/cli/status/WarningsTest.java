@@ -151,6 +151,7 @@ final class WarningsTest {
                       Remedies.BY_HAND,
                       Optional.empty(),
                       Map.of(),
+                      Map.of(),
                       Damage.NONE),
                   HealthConfig.DEFAULT,
                   NOW)

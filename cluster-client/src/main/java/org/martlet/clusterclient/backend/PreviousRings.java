@@ -28,6 +28,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.common.runtime.LoopTimer;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -216,9 +217,8 @@ public final class PreviousRings implements AutoCloseable {
   }
 
   private boolean isGivenUp(Endpoint server) {
-    Instant now = clock.instant();
-    Instant since = silentSince.computeIfAbsent(server, key -> now);
-    return !since.plus(GIVEN_UP).isAfter(now);
+    Instant since = silentSince.computeIfAbsent(server, key -> WitnessedClock.latest(clock));
+    return !since.plus(GIVEN_UP).isAfter(WitnessedClock.proven(clock));
   }
 
   /// Whether a server has moved all data of a ring; empty if it does not answer.

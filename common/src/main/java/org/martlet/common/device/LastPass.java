@@ -41,9 +41,27 @@ public final class LastPass {
   /// @param root the device's directory
   /// @param service the service that the file belongs to: `object`, `container`, `account`
   public LastPass(Disk disk, Path root, String service) {
+    this(disk, service + SUFFIX, root);
+  }
+
+  private LastPass(Disk disk, String name, Path root) {
     this.disk = disk;
     this.root = root;
-    this.name = service + SUFFIX;
+    this.name = name;
+  }
+
+  /// The file `<service>.clock`, which has the same shape: the time up to which a server has run.
+  public static LastPass ofClock(Disk disk, Path root, String service) {
+    return new LastPass(disk, service + ".clock", root);
+  }
+
+  /// Reads that file; empty if it is missing or damaged.
+  public static Optional<Instant> lastRun(Disk disk, Path root, String service) {
+    try {
+      return ofClock(disk, root, service).read();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /// Removes, durably, a service's notes that the device has had all that the others have.

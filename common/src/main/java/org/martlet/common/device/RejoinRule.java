@@ -5,14 +5,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import org.martlet.common.disk.DiskFull;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.runtime.WitnessedClock;
 
 /// Decides whether a device that was away may come back with its data.
 ///
 /// The others forget a tombstone when it is `reclaimAge` old and all of them have it. If a device
 /// was away for longer, its data may have been deleted by a tombstone that nobody remembers. The
-/// device would bring deleted objects back.
+/// device would bring deleted objects back. Time in which all machines were away does not count.
 ///
 /// @param check whether to refuse such devices
 /// @param reclaimAge how long others remember deletions
@@ -45,7 +48,11 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
   }
 
   /// Whether a device was away for so long that its data can no longer be trusted.
-  public boolean isStale(Instant last, Instant now) {
+  public boolean isStale(Instant last, InstantSource clock) {
+    return isStale(last.plus(WitnessedClock.unseen(clock)), clock.instant());
+  }
+
+  private boolean isStale(Instant last, Instant now) {
     return check && Duration.between(last, now).compareTo(reclaimAge) > 0;
   }
 
@@ -53,12 +60,14 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
   ///
   /// @throws DeviceRefused if it was away for too long; the message says what to do
   /// @throws IOException if the disk fails
-  public void check(LastPass pass, Path root, Instant now) throws IOException {
+  public void check(LastPass pass, Path root, InstantSource clock) throws IOException {
     if (!check) {
       return;
     }
+    Instant now = clock.instant();
     Instant last = pass.read().orElse(now);
-    if (isStale(last, now)) {
+    Instant excused = last.plus(WitnessedClock.unseen(clock));
+    if (isStale(excused, now)) {
       throw new DeviceRefused(
           "%s was last in touch with the devices that it shares its data with at %s, longer ago than "
                   .formatted(root, last)
@@ -66,11 +75,18 @@ public record RejoinRule(boolean check, Duration reclaimAge) {
                   .formatted(reclaimAge.toHours())
               + howToRejoin(root));
     }
+    if (isStale(last, now)) {
+      try {
+        pass.write(excused);
+      } catch (DiskFull e) {
+        // It can still be read, and the next start excuses it again.
+      }
+    }
   }
 
   static String howToRejoin(Path root) {
-    return ("if a clock is wrong, set it. If all machines were away together, 'martlet rejoin-device"
-            + " --trust %1$s' takes its data as it is. Only if the others have served meanwhile, and"
+    return ("set a wrong clock. If all machines were off, start all; failing that,"
+            + " 'martlet rejoin-device --trust %1$s' takes its data as it is. Only if the others have served meanwhile, and"
             + " have all data: 'martlet rejoin-device --discard-stale %1$s' moves its data aside and"
             + " lets it begin empty")
         .formatted(root);

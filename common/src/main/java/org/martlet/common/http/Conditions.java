@@ -1,5 +1,6 @@
 package org.martlet.common.http;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -52,6 +53,17 @@ public record Conditions(
     ifNoneMatch.ifPresent(tags -> request.add("If-None-Match", tags));
     ifModifiedSince.ifPresent(date -> request.add("If-Modified-Since", date));
     ifUnmodifiedSince.ifPresent(date -> request.add("If-Unmodified-Since", date));
+  }
+
+  /// The same without a date in the future for `If-Modified-Since`. After a clock was ahead, an
+  /// object and those that replace it have one such date, so it proves nothing.
+  public Conditions at(Instant now) {
+    // Dates are rounded up.
+    long latest = now.getEpochSecond() + 2;
+    Optional<String> since =
+        ifModifiedSince.map(
+            date -> HttpDate.parse(date).orElse(0) > latest ? HttpDate.format(latest) : date);
+    return new Conditions(ifMatch, ifNoneMatch, since, ifUnmodifiedSince, ifRange);
   }
 
   /// Without `If-Modified-Since` and `If-Unmodified-Since`.

@@ -98,6 +98,10 @@ public final class HttpDate {
     if (text.length() > MAX_LENGTH) {
       return OptionalLong.empty();
     }
+    OptionalLong written = parseWritten(text);
+    if (written.isPresent()) {
+      return written;
+    }
     String plain =
         text.replaceAll("\\([^()]*\\)", " ")
             .replaceAll("\\s+", " ")
@@ -110,6 +114,29 @@ public final class HttpDate {
       }
     }
     return OptionalLong.empty();
+  }
+
+  /// The form that [#format] writes, without patterns: the proxy checks each date that it sends.
+  private static OptionalLong parseWritten(String text) {
+    if (text.length() != 29 || !text.endsWith(" GMT")) {
+      return OptionalLong.empty();
+    }
+    try {
+      long seconds =
+          LocalDateTime.of(
+                  Integer.parseInt(text, 12, 16, 10),
+                  MONTHS.indexOf(text.substring(8, 11)) / SHORT + 1,
+                  Integer.parseInt(text, 5, 7, 10),
+                  Integer.parseInt(text, 17, 19, 10),
+                  Integer.parseInt(text, 20, 22, 10),
+                  Integer.parseInt(text, 23, 25, 10))
+              .toEpochSecond(ZoneOffset.UTC);
+      return seconds >= 0 && format(seconds).equals(text)
+          ? OptionalLong.of(seconds)
+          : OptionalLong.empty();
+    } catch (NumberFormatException | DateTimeException e) {
+      return OptionalLong.empty();
+    }
   }
 
   private static OptionalLong seconds(Matcher date) {

@@ -6,9 +6,12 @@ import org.martlet.common.model.Timestamp;
 
 /// Issues timestamps from a clock, and never the same one twice.
 ///
-/// [#next] only goes forward, even if the clock goes back. [#nextAfter] may go ahead of the clock,
-/// to exceed a timestamp of another proxy. Later timestamps must not follow it into the future, so
-/// the source remembers those that it issued ahead, and skips them when the clock gets there.
+/// [#next] only goes forward, even if the clock goes back a little. It follows a larger step back,
+/// unless the [WitnessedClock] says that the clock is behind.
+///
+/// [#nextAfter] may go ahead of the clock, to exceed a timestamp of another proxy. Later timestamps
+/// must not follow it into the future, so the source remembers those that it issued ahead, and
+/// skips them when the clock gets there.
 ///
 /// Threads: any.
 public final class TimestampSource {
@@ -16,6 +19,8 @@ public final class TimestampSource {
   /// 10 ms.
   private static final long NEAR_TICKS = Timestamp.TICKS_PER_SECOND / 100;
 
+  private static final long LEAP_TICKS =
+      WitnessedClock.LEAP.toSeconds() * Timestamp.TICKS_PER_SECOND;
   private static final int AHEAD_MAX = 100_000;
 
   private final InstantSource clock;
@@ -33,7 +38,7 @@ public final class TimestampSource {
 
   /// The present time, or the first free moment after another timestamp if that is later.
   public synchronized Timestamp nextAfter(Timestamp other) {
-    long now = Math.max(Timestamp.of(clock.instant()).ticks(), last + 1);
+    long now = now();
     long wanted = other.ticks() + 1;
     if (wanted - now <= NEAR_TICKS || ahead.size() >= AHEAD_MAX) {
       return Timestamp.ofTicks(forward(wanted));
@@ -44,8 +49,14 @@ public final class TimestampSource {
     return Timestamp.ofTicks(wanted);
   }
 
+  private long now() {
+    long ticks = Timestamp.of(clock.instant()).ticks();
+    boolean wasAhead = last - ticks > LEAP_TICKS && !WitnessedClock.isBehind(clock);
+    return wasAhead ? ticks : Math.max(ticks, last + 1);
+  }
+
   private long forward(long atLeast) {
-    long ticks = Math.max(atLeast, Math.max(Timestamp.of(clock.instant()).ticks(), last + 1));
+    long ticks = Math.max(atLeast, now());
     while (ahead.contains(ticks)) {
       ticks++;
     }

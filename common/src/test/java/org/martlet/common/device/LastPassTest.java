@@ -97,16 +97,16 @@ class LastPassTest {
   void aDeviceThatWasAwayTooLongIsRefusedWithTheWayOut() throws IOException {
     CrashDisk disk = new CrashDisk(new PowerSwitch(), ROOT);
     LastPass pass = on(disk);
-    WEEK.check(pass, ROOT, FIRST);
+    WEEK.check(pass, ROOT, () -> FIRST);
     pass.write(FIRST);
-    WEEK.check(pass, ROOT, FIRST.plus(Duration.ofDays(7)));
+    WEEK.check(pass, ROOT, () -> FIRST.plus(Duration.ofDays(7)));
     Instant late = FIRST.plus(Duration.ofDays(7)).plusMillis(1);
-    assertThatThrownBy(() -> WEEK.check(pass, ROOT, late))
+    assertThatThrownBy(() -> WEEK.check(pass, ROOT, () -> late))
         .isInstanceOf(DeviceRefused.class)
         .hasMessageContaining("rejoin-device --discard-stale /srv/d1")
         .hasMessageContaining("--trust")
         .hasMessageContaining("168 h");
-    new RejoinRule(false, Duration.ofDays(7)).check(pass, ROOT, late);
+    new RejoinRule(false, Duration.ofDays(7)).check(pass, ROOT, () -> late);
     assertThat(pass.read()).contains(FIRST);
   }
 
@@ -116,7 +116,7 @@ class LastPassTest {
     try (DiskFile file = disk.create(ROOT.resolve("object.last-pass"))) {
       file.write(ByteBuffer.wrap("yesterday".getBytes(StandardCharsets.UTF_8)), 0);
     }
-    assertThatThrownBy(() -> WEEK.check(on(disk), ROOT, FIRST))
+    assertThatThrownBy(() -> WEEK.check(on(disk), ROOT, () -> FIRST))
         .isInstanceOf(DeviceRefused.class)
         .hasMessageContaining("rejoin-device");
   }

@@ -39,6 +39,15 @@ class TimestampSourceTest {
   }
 
   @Example
+  void followsAClockThatWasFarAhead() {
+    clock.advance(Duration.ofDays(365));
+    source.next();
+    clock.set(clock.instant().minus(Duration.ofDays(365)));
+    assertThat(source.next()).isEqualTo(now());
+    assertThat(source.next()).isEqualTo(now().nextTick());
+  }
+
+  @Example
   void passesAnotherTimestamp() {
     Timestamp future = Timestamp.ofTicks(now().ticks() + 60 * Timestamp.TICKS_PER_SECOND);
 

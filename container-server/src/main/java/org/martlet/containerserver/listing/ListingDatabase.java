@@ -12,6 +12,7 @@ import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.LogUse;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +82,7 @@ final class ListingDatabase {
   }
 
   private void removeOld(Path device) throws IOException {
-    Instant old = clock.instant().minus(KEPT);
+    Instant old = WitnessedClock.proven(clock).minus(KEPT);
     for (String name : aside(disk, device)) {
       long moved = Long.parseLong(name.substring(ASIDE.length()));
       if (Instant.ofEpochMilli(moved).isBefore(old)) {

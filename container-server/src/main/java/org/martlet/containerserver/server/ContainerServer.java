@@ -3,7 +3,6 @@ package org.martlet.containerserver.server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +36,7 @@ import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.roots.RootQuestion;
 import org.martlet.common.roots.Roots;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.BlockUpkeep;
 import org.martlet.containerserver.listing.ListingEnvironment;
 import org.martlet.containerserver.listing.ListingFault;
@@ -396,12 +396,11 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       throws IOException {
     try {
       LastPass pass = new LastPass(machine.disk(), directory, kind.service());
-      Instant now = machine.clock().instant();
       if (!online.replicas().isEmpty(kind)) {
-        config.devices().rejoin().check(pass, directory, now);
+        config.devices().rejoin().check(pass, directory, machine.clock());
       } else if (pass.read().isPresent() && !online.store().loss().isSet()) {
         // An empty device has missed nothing.
-        pass.write(now);
+        pass.write(WitnessedClock.latest(machine.clock()));
       }
     } catch (ListingFault e) {
       throw new IOException("the listings cannot be read", e);

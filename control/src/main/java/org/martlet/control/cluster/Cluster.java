@@ -47,6 +47,7 @@ import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.common.tls.Trust;
 import org.martlet.control.layout.Layout;
@@ -76,12 +77,14 @@ public final class Cluster {
   private final LayoutCopy layout;
   private final Path file;
   private final Platform platform;
+  private final WitnessedClock clock;
   private final ProgressBoard progress = new ProgressBoard();
   private final OwnPlace place = new OwnPlace(this);
 
   private Cluster(
       Path file, ClusterConfig config, PolicyRings rings, ClientTls tls, Platform platform) {
     this.platform = platform;
+    this.clock = new WitnessedClock(platform.timing());
     this.file = file;
     this.config = config;
     this.tls = tls;
@@ -311,7 +314,12 @@ public final class Cluster {
   }
 
   public Timing timing() {
-    return platform.timing();
+    return clock;
+  }
+
+  /// The same, for its witnesses.
+  public WitnessedClock clock() {
+    return clock;
   }
 
   public OwnPlace place() {

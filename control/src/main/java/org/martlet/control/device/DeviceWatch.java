@@ -112,6 +112,7 @@ public final class DeviceWatch implements AutoCloseable {
   public void recall() {
     discover();
     startWith(DeviceSlot::recall);
+    witnesses.compareClocks();
     witnesses.exchange();
   }
 

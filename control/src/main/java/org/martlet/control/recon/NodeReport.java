@@ -11,6 +11,7 @@ import org.martlet.common.json.OrEmpty;
 /// What a storage service tells of its process and its disks.
 ///
 /// @param instance identifies the process
+/// @param reckoned the time that it has expected, while its clock is in doubt
 /// @param majorities false from releases that read from one replica
 /// @param knownFormat the newest disk format that it knows; 0 from older releases
 /// @param knownLayout the same for the version of the cluster's record
@@ -20,6 +21,7 @@ public record NodeReport(
     String instance,
     @Nullable Instant started,
     @Nullable Instant time,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant reckoned,
     boolean majorities,
     int knownFormat,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int knownLayout,

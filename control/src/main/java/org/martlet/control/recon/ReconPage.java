@@ -22,6 +22,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.SwiftRecon;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.layout.LayoutFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,6 +154,7 @@ public final class ReconPage {
         instance.id().toString(),
         instance.started(),
         context.clock().instant(),
+        WitnessedClock.doubt(context.clock()).orElse(null),
         true,
         DeviceIdentity.FORMAT_VERSION,
         LayoutFormat.VERSION,

@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +43,25 @@ record ClueReading(Survey survey, Cluster cluster) {
         layout.isPresent() ? Remedies.BY_RECORD : Remedies.BY_HAND,
         oldestImport,
         keptParts(),
+        leaps(),
         damage);
+  }
+
+  private Map<String, Duration> leaps() {
+    Map<String, Duration> found = new TreeMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              if (reply.message() instanceof NodeReport told
+                  && told.time() != null
+                  && told.reckoned() != null) {
+                found.put(
+                    Findings.host(question.server().toString()),
+                    Duration.between(told.reckoned(), told.time()));
+              }
+            });
+    return found;
   }
 
   private Map<String, ReplicationReport.KeptParts> keptParts() {

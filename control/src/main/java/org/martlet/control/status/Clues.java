@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.martlet.storageservice.keystore.KeyWatch;
 /// @param pending the changes that wait for `martlet cluster apply`
 /// @param oldestImport of those that are open
 /// @param keptParts by the address of a process
+/// @param leaps how far the clocks in doubt are ahead of the expected time, by machine
 public record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
@@ -32,6 +34,7 @@ public record Clues(
     Remedies remedies,
     Optional<Hold> oldestImport,
     Map<String, ReplicationReport.KeptParts> keptParts,
+    Map<String, Duration> leaps,
     Damage damage) {
 
   /// Information that a server fails to give although it answers other requests.

@@ -1,5 +1,8 @@
 package org.martlet.control.status;
 
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -7,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.layout.Ports;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
@@ -48,6 +52,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
     silent();
     certificates();
     clocks();
+    doubts();
     secrets();
     Findings.grouped(clues.silences().stream(), silence -> found.process(silence.node()))
         .forEach(this::silences);
@@ -192,6 +197,33 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
                 others),
         Remedy.of(
             "let NTP run on all machines: servers more than five minutes apart refuse each other"));
+  }
+
+  /// A clock that is far from the other machines' has its warning already.
+  private void doubts() {
+    List<Machine> known = machines(node -> node.clockSeconds() != null);
+    List<Machine> doubted =
+        known.stream().filter(machine -> clues.leaps().containsKey(machine.host())).toList();
+    if (doubted.isEmpty() || known.stream().anyMatch(machine -> isRefused(machine.clock()))) {
+      return;
+    }
+    Duration leap = clues.leaps().get(doubted.getFirst().host());
+    boolean takesWrites = requireNonNull(leap).compareTo(WitnessedClock.FAR.negated()) >= 0;
+    Level level = leap.compareTo(WitnessedClock.TRIAL) < 0 ? Level.NOTE : Level.WARNING;
+    found.add(
+        Problem.CLOCK_IN_DOUBT,
+        takesWrites ? level : Level.CRITICAL,
+        addresses(doubted),
+        "its clock is in doubt: it is %s %s than expected, so %s"
+            .formatted(
+                Words.duration(leap.abs().toSeconds()),
+                leap.isPositive() ? "later" : "earlier",
+                takesWrites
+                    ? "expiry, lifecycle rules and the ends of locks wait for up to a day"
+                    : "writes are refused"),
+        Remedy.anywhere(
+            "if the date there is wrong, set it. If it is right, confirm it",
+            "martlet confirm-clock"));
   }
 
   private static boolean isRefused(double clockSeconds) {

@@ -73,8 +73,17 @@ public final class StorageNodes implements AutoCloseable {
 
   /// The servers of the object rings, in the order of their addresses.
   public List<Endpoint> objectServers() {
+    return serversOf(Set.of("object"));
+  }
+
+  /// The servers that witness the clock. Those of one machine may be separate processes.
+  public List<Endpoint> witnesses() {
+    return serversOf(Set.of("object", "container"));
+  }
+
+  private List<Endpoint> serversOf(Set<String> wanted) {
     return services().entrySet().stream()
-        .filter(entry -> entry.getValue().contains("object"))
+        .filter(entry -> entry.getValue().stream().anyMatch(wanted::contains))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -31,6 +31,11 @@ public record Slots(Supplier<SequencedMap<String, Ring>> rings, Predicate<Endpoi
     return all().stream().filter(slot -> isHere.test(slot.server())).toList();
   }
 
+  /// All servers but this one.
+  public List<Endpoint> others() {
+    return all().stream().map(Slot::server).distinct().filter(isHere.negate()).toList();
+  }
+
   /// The servers before and after this one in the rings. They choose this one, too.
   List<Endpoint> neighbours() {
     List<Endpoint> servers = all().stream().map(Slot::server).distinct().toList();

@@ -25,6 +25,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.ring.RingSeal;
 import org.martlet.common.runtime.FatalErrors;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.cluster.NodeClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ public final class Witnesses implements AutoCloseable {
   private final NodeClient client;
   private final BackendSignature signature;
   private final RingSeal seal;
+  private final ClockWatch time;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<Endpoint> asked = ConcurrentHashMap.newKeySet();
 
@@ -63,7 +65,9 @@ public final class Witnesses implements AutoCloseable {
       Slots slots,
       NodeClient client,
       BackendSignature signature,
-      RingSeal seal) {
+      RingSeal seal,
+      WitnessedClock clock) {
+    this.time = new ClockWatch(clock, slots::others, client, signature);
     this.service = service;
     this.slots = slots;
     this.witness = new Witness(slots);
@@ -74,13 +78,19 @@ public final class Witnesses implements AutoCloseable {
 
   /// For the disks that serve under a name.
   public Continuity of(String name, Disk disk) {
-    return new StampedDisk(name, service, slots, witness, disk, new SecureRandom());
+    Continuity stamps = new StampedDisk(name, service, slots, witness, disk, new SecureRandom());
+    return new DatedDisk(stamps, service.name(), disk, time.clock());
   }
 
   /// Tells the neighbours what this server knows, and hears what they know. Waits only for a
   /// moment.
   public void exchange() {
     await(slots.neighbours(), PATIENCE);
+  }
+
+  /// Asks all other servers for their time, if the clock is in doubt. Waits only for a moment.
+  public void compareClocks() {
+    time.ask(PATIENCE);
   }
 
   /// Waits until each neighbour has answered once, or is found to be out of reach. Only then do
@@ -132,6 +142,7 @@ public final class Witnesses implements AutoCloseable {
   /// or was silent.
   public void start() {
     Thread.ofPlatform().daemon().name("witness-" + service.name()).start(this::run);
+    time.start();
   }
 
   private void run() {
@@ -166,7 +177,7 @@ public final class Witnesses implements AutoCloseable {
 
   /// Returns a handler that answers the neighbours, and is the [#guard] for all other requests.
   public HttpHandler before(HttpHandler behind) {
-    HttpHandler guarded = guard(behind);
+    HttpHandler guarded = time.before(guard(behind));
     return server -> {
       Request request = server.request();
       return request.target().equals(PATH) && request.method().equals("POST")
@@ -247,5 +258,6 @@ public final class Witnesses implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
+    time.close();
   }
 }

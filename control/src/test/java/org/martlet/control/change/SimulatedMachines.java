@@ -328,6 +328,7 @@ public final class SimulatedMachines {
         host,
         NOW,
         Instant.now(),
+        null,
         true,
         format,
         older.contains(host) ? 0 : LayoutFormat.VERSION,

@@ -193,6 +193,7 @@ final class ErasureStatusTest {
             Remedies.BY_HAND,
             Optional.empty(),
             Map.of(),
+            Map.of(),
             Damage.NONE);
     assertThat(problems(read()))
         .singleElement()

@@ -23,6 +23,7 @@ public final class Samples {
           Remedies.BY_HAND,
           Optional.empty(),
           Map.of(),
+          Map.of(),
           Damage.NONE);
 
   private Samples() {}

@@ -179,6 +179,7 @@ class WritersAndCollectorsIT {
   private Rest collectAndRead(
       Path data, int daysLater, Map<String, String> settings, Predicate<Collector> due)
       throws IOException {
+    FakeClock.forgetLastRun(data);
     Map<String, String> variables = new HashMap<>(FakeClock.environment("+" + daysLater + "d"));
     variables.putAll(QUICK_COLLECTORS);
     variables.putAll(settings);

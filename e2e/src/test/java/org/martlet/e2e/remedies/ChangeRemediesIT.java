@@ -2,6 +2,7 @@ package org.martlet.e2e.remedies;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.control.status.Problem.CHANGES_PENDING;
+import static org.martlet.control.status.Problem.CLOCK_IN_DOUBT;
 import static org.martlet.control.status.Problem.DISK_ERRORS;
 import static org.martlet.control.status.Problem.DISK_FILLS_UP;
 import static org.martlet.control.status.Problem.FRAGMENTS_CROWDED;
@@ -133,7 +134,7 @@ class ChangeRemediesIT extends RemedyCase {
   }
 
   @Test
-  @Cures(PASS_OVERDUE)
+  @Cures({CLOCK_IN_DOUBT, PASS_OVERDUE})
   void aPassIsStarted() throws IOException {
     Clock clock = Clock.off(machine, "-2d");
     Map<String, String> variables = new HashMap<>(clock.variables());
@@ -142,6 +143,7 @@ class ChangeRemediesIT extends RemedyCase {
     site.startNoPasses();
     clock.set();
 
+    site.await(CLOCK_IN_DOUBT).says("later than expected").runCommand();
     site.await(PASS_OVERDUE).runCommand();
   }
 

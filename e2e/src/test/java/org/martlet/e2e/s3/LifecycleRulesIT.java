@@ -278,6 +278,7 @@ class LifecycleRulesIT {
       abandonEncryptedUpload(client, "sealed");
     }
     Files.delete(data.resolve(Home.KEY_FILE));
+    FakeClock.forgetLastRun(data);
     Map<String, String> later = new HashMap<>(FakeClock.environment("+3d"));
     later.put("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s");
     try (LocalCluster then = LocalCluster.up(data, later);

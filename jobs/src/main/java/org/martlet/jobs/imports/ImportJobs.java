@@ -15,6 +15,7 @@ import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.runtime.LoopTimer;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Runner;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -141,7 +142,7 @@ public final class ImportJobs implements StoredJobs, AutoCloseable {
     for (Duration pause = Duration.ofHours(1); !threads.isShutdown(); pause = Duration.ofDays(1)) {
       try {
         days.await(pause);
-        sides.removeAbandonedPins(clock.instant());
+        sides.removeAbandonedPins(WitnessedClock.proven(clock));
       } catch (InterruptedException closed) {
         return;
       } catch (RuntimeException e) {

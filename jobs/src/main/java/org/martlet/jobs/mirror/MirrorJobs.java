@@ -14,6 +14,7 @@ import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.RowNames;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Runner;
 import org.martlet.jobs.mirror.WalkStore.Purpose;
@@ -112,7 +113,13 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
     Listed listed = Listed.of(bucket, mirror);
     MirrorWalk next =
         MirrorWalk.of(
-            WalkPlan.of(mirror, sides.settings(bucket), store.clock().instant(), "", true, false));
+            WalkPlan.of(
+                mirror,
+                sides.settings(bucket),
+                WitnessedClock.proven(store.clock()),
+                "",
+                true,
+                false));
     MirrorWalk walk =
         store
             .update(

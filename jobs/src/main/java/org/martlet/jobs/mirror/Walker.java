@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.peer.Budget;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
 import org.martlet.jobs.mirror.WalkStore.Purpose;
@@ -54,7 +55,8 @@ final class Walker {
       return afterEnd(listed);
     }
     Mirror mirror = view.get().mirror();
-    Instant now = store.clock().instant();
+    // A walk must not prove that a time is complete which has not come.
+    Instant now = WitnessedClock.proven(store.clock());
     if (view.get().isHopeless(now)) {
       return List.of(work(listed, Purpose.SEND, mirror, () -> giveUp(listed)));
     }
@@ -89,7 +91,7 @@ final class Walker {
             || !runner.isFree(stored.name(), next);
     if (isTaken
         || next.waiting()
-            .filter(wait -> wait.until().isAfter(store.clock().instant()))
+            .filter(wait -> WitnessedClock.isToCome(wait.until(), store.clock().instant()))
             .isPresent()) {
       return Optional.empty();
     }
@@ -132,7 +134,7 @@ final class Walker {
   private boolean giveUp(Listed listed) throws InterruptedException {
     Optional<MirrorView> view =
         MirrorView.read(listed, sides, store)
-            .filter(now -> now.isHopeless(store.clock().instant()));
+            .filter(now -> now.isHopeless(WitnessedClock.proven(store.clock())));
     if (view.isPresent()) {
       LOG.warn("breaking the mirror {}, which has been stuck for 30 days", listed.id());
       sides.breakOff(listed.bucket(), view.get().mirror());

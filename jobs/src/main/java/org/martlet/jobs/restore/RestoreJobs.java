@@ -10,6 +10,7 @@ import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
@@ -93,7 +94,9 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
             .filter(one -> store.opening(one).equals(opening))
             .findFirst();
     Instant begun = Instant.ofEpochMilli(Long.parseLong(opening.split("/")[2]));
-    if (meant.map(Restore::hasEnded).orElse(begun.plus(ABANDONED).isBefore(clock.instant()))) {
+    if (meant
+        .map(Restore::hasEnded)
+        .orElse(begun.plus(ABANDONED).isBefore(WitnessedClock.proven(clock)))) {
       objects.delete(opening);
     } else if (meant.isPresent()) {
       take(store, job.orElseThrow());

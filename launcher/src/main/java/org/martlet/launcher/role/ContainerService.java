@@ -25,6 +25,7 @@ import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.roots.RootsPage;
 import org.martlet.common.runtime.Timing;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.DigestKey;
 import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.server.ContainerServer;
@@ -224,7 +225,8 @@ final class ContainerService implements AutoCloseable {
             runtime.metrics(), runtime.operators().beforeService(runtime.front(handler))),
         ServerMeters.of(runtime.metrics().registry(), name, UrlForm.STORAGE),
         runtime.accessLog(name),
-        runtime.clock());
+        // Lifecycle rules take the day from the Date of these responses.
+        () -> WitnessedClock.proven(runtime.clock()));
   }
 
   /// The listings, for an object service on the same devices.

@@ -24,6 +24,7 @@ import org.martlet.control.device.DevicePage;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
+import org.martlet.control.witness.ClockWatch;
 
 /// Records the requests by which commands change the cluster, in front of the pages that answer
 /// them.
@@ -65,6 +66,7 @@ final class OperatorAudit {
                   new Route("POST", BenchPage.LINK, "bench:Link"),
                   new Route("POST", DevicePage.OPEN, "device:Open"),
                   new Route("POST", DevicePage.CLOSE, "device:Close"),
+                  new Route("POST", ClockWatch.PATH, "clock:Confirm"),
                   new Route("POST", "/replication/pause", "replication:Pause"),
                   new Route("POST", "/replication/resume", "replication:Resume")))
           .toList();

@@ -34,6 +34,7 @@ public final class ProxyServerCommand extends ServerCommand {
   @Override
   void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
     runtime.rings().reportedBy(RingMoves.NO_DEVICES);
+    running.add("clock", WitnessWiring.ofProxy(cluster, runtime)).start();
     ProxyService.Started started = ProxyService.start(config, cluster, runtime, running);
     int console = started.config().console().port();
     if (console != 0) {

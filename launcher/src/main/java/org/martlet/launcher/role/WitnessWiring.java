@@ -18,6 +18,7 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.device.LocalDevices;
 import org.martlet.control.layout.Layout;
+import org.martlet.control.witness.ClockWatch;
 import org.martlet.control.witness.Slots;
 import org.martlet.control.witness.StampedService;
 import org.martlet.control.witness.Witnesses;
@@ -80,6 +81,16 @@ final class WitnessWiring {
         slots,
         NodeClient.over(runtime.client(), cluster, Witnesses.OUT_OF_REACH),
         cluster.signature(runtime.clock()),
-        cluster.ringSeal());
+        cluster.ringSeal(),
+        cluster.clock());
+  }
+
+  /// A process without disks only asks the object servers for their time.
+  static ClockWatch ofProxy(Cluster cluster, SharedRuntime runtime) {
+    return new ClockWatch(
+        cluster.clock(),
+        new Slots(() -> objectRings(cluster), any -> false)::others,
+        NodeClient.over(runtime.client(), cluster, Witnesses.OUT_OF_REACH),
+        cluster.signature(runtime.clock()));
   }
 }

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.device.LastPass;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.tls.ServerTlsConfig;
@@ -137,7 +139,7 @@ public final class MachineServer {
               + " the disks: run it as that user",
           Files.getOwner(home.root()).getName());
     }
-    FastDirectories.tidy(home.machine(), Instant.now());
+    FastDirectories.tidy(home.machine(), lastRun(home.machine()));
     HomeCopies.started(home);
     for (MachineService service : services) {
       service.prepare(home);
@@ -145,6 +147,16 @@ public final class MachineServer {
     // The home may lie elsewhere now, or have got an authority.
     home.change(machine -> machine);
     checkSecrets(home);
+  }
+
+  /// Before the servers start, only the disks can witness the clock.
+  private static Instant lastRun(Machine machine) {
+    Instant now = Instant.now();
+    return machine.disks().stream()
+        .flatMap(disk -> LastPass.lastRun(new RealDisk(), disk.path(), "object").stream())
+        .max(Instant::compareTo)
+        .filter(now::isAfter)
+        .orElse(now);
   }
 
   /// @throws UserMistake if `cluster.toml` is wrong, or does not fit the disks

@@ -35,6 +35,7 @@ import org.martlet.common.runtime.ExponentialBackoff;
 import org.martlet.common.runtime.ExponentialBackoff.Pause;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.common.runtime.Timers;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
@@ -406,7 +407,7 @@ public final class Outbox implements AutoCloseable {
   /// The row counts as under way until its mark is gone, or until the pause has begun: else a pass
   /// of the backlog would send it once more.
   private void giveUpOrPause(Delivery delivery, Place place) {
-    Duration age = Duration.between(delivery.age().toInstant(), clock.instant());
+    Duration age = Duration.between(delivery.age().toInstant(), WitnessedClock.proven(clock));
     if (age.compareTo(config.reclaimAge()) > 0) {
       LOG.info(
           "giving up the listing update for {}/{}", delivery.container(), delivery.row().name());
@@ -415,16 +416,20 @@ public final class Outbox implements AutoCloseable {
       return;
     }
     Instant now = clock.instant();
-    ExponentialBackoff backoff = new ExponentialBackoff(config.interval(), config.retryMax());
     unknown
         .asMap()
-        .compute(place, (key, before) -> backoff.failed(before == null ? Pause.NONE : before, now));
+        .compute(
+            place, (key, before) -> backoff().failed(before == null ? Pause.NONE : before, now));
     inFlight.remove(InFlight.of(delivery));
   }
 
   private boolean isPaused(Place place) {
     Pause pause = unknown.getIfPresent(place);
-    return pause != null && pause.lasts(clock.instant());
+    return pause != null && backoff().lasts(pause, clock.instant());
+  }
+
+  private ExponentialBackoff backoff() {
+    return new ExponentialBackoff(config.interval(), config.retryMax());
   }
 
   /// The number of rows in memory that wait for their container devices.

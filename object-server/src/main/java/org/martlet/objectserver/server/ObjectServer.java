@@ -25,6 +25,7 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.roots.RootQuestion;
 import org.martlet.common.roots.Roots;
 import org.martlet.common.runtime.Pipes;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
 import org.martlet.objectserver.server.device.CommitGate;
@@ -191,7 +192,10 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new RecordReads(primaries, whole, buffers, readChunk, surroundings.ticker()::read),
         new RecordMerger(cluster.hasher(), primaries, listings, surroundings.clock(), late),
         new ForgetHandler(
-            primaries, whole, late, () -> rejoin.lapsedBefore(surroundings.clock().instant())),
+            primaries,
+            whole,
+            late,
+            () -> rejoin.lapsedBefore(WitnessedClock.proven(surroundings.clock()))),
         new ReplicationHandler.DeviceQueries(
             new RepairHandler(whole),
             new ExpiringHandler(surroundings.ticker()::read),

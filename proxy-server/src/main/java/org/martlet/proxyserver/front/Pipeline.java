@@ -6,9 +6,12 @@ import java.time.InstantSource;
 import org.martlet.clusterclient.backend.DeviceAnswers;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.BlockingHandlers;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpDate;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.server.TrustedProxies;
+import org.martlet.common.runtime.WitnessedClock;
 
 /// Gives each request its [RequestContext], and passes it to the first filter.
 ///
@@ -84,8 +87,21 @@ public final class Pipeline implements BlockingHandlers.Blocking {
     context.cameThrough(proxies);
     context.cutOffIf(request::wasCutOff);
     Response response = first.handle(context);
+    hideFutureDate(response.headers(), context.start());
     context.audit().ended(response.status(), response.body().length() >= 0);
     context.policy().ifPresent(request::concerns);
     return response;
+  }
+
+  /// RFC 9110 §8.8.2.1, but for the usual differences between the clocks of proxies.
+  private void hideFutureDate(Headers headers, Instant start) {
+    String date = headers.get("Last-Modified");
+    long modified = date == null ? 0 : HttpDate.parse(date).orElse(0);
+    if (modified > start.getEpochSecond()) {
+      Instant now = clock.instant();
+      if (modified > now.plus(WitnessedClock.LEAP).getEpochSecond()) {
+        headers.set("Last-Modified", HttpDate.format(now.getEpochSecond()));
+      }
+    }
   }
 }

@@ -244,6 +244,6 @@ final class ObjectReads {
     return Selection.of(
         request.versionId().map(ObjectVersions::id),
         RangeRequest.in(request.headers()).filter(RangeRequest::isSingle),
-        Conditions.in(request.headers()));
+        Conditions.in(request.headers()).at(request.context().start()));
   }
 }

@@ -24,6 +24,7 @@ record Rules(Rule rule) {
       case 400 -> ErrorCode.INVALID_REQUEST;
       case 405 -> ErrorCode.METHOD_NOT_ALLOWED;
       case 498 -> ErrorCode.SLOW_DOWN;
+      case 503 -> ErrorCode.SERVICE_UNAVAILABLE;
       default -> ErrorCode.ACCESS_DENIED;
     };
   }

@@ -101,7 +101,11 @@ public final class ObjectController implements Controller {
     Headers headers = request.headers();
     return Reading.content()
         .withBody(!request.method().equals("HEAD"))
-        .with(Selection.of(request.version(), RangeRequest.in(headers), Conditions.in(headers)))
+        .with(
+            Selection.of(
+                request.version(),
+                RangeRequest.in(headers),
+                Conditions.in(headers).at(request.start())))
         .with(RequestFlags.isTrue(headers, "X-Newest") ? Consistency.NEWEST : Consistency.MAJORITY)
         .resolving(Reference.MANIFEST, !wantsManifest(request))
         .resolving(Reference.SYMLINK, !SymlinkHeaders.wantsLink(request))

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.swift;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,8 @@ import org.martlet.proxyserver.front.Requests;
 
 class ReadOnlyTest {
   private final ReadOnly filter =
-      new ReadOnly(new ReadOnlyConfig(false, List.of("AUTH_closed"), false));
+      new ReadOnly(
+          new ReadOnlyConfig(false, List.of("AUTH_closed"), false), InstantSource.system());
 
   private int status(String method, String target, String... headers) throws Exception {
     RequestContext request = Requests.of(method, target, headers);

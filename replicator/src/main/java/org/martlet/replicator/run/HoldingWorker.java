@@ -11,6 +11,7 @@ import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.replicator.plan.MissingRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -242,7 +243,10 @@ final class HoldingWorker {
         holding.idIn(ring),
         new Pass.Ages(
             Timestamp.of(now.minus(config.reclaimAge())),
-            holding.horizon().get().lapsedBefore(now, config.reclaimAge())),
+            holding
+                .horizon()
+                .get()
+                .lapsedBefore(WitnessedClock.proven(clock), config.reclaimAge())),
         holding.movedByRing(),
         health,
         progress,

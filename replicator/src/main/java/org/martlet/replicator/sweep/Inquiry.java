@@ -19,6 +19,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.replicator.sweep.Hearing.Testimony;
 
 /// Asks the primaries of records whether they name bodies.
@@ -65,7 +66,7 @@ final class Inquiry {
 
   /// @return lacks the suspects whose rings are not at rest
   private Map<Suspect, Finding> hear(List<Suspect> suspects) {
-    Instant now = clock.instant();
+    Instant now = WitnessedClock.proven(clock);
     Map<Suspect, Finding> found = new HashMap<>();
     List<Hearing> hearings = new ArrayList<>();
     for (Suspect suspect : suspects) {

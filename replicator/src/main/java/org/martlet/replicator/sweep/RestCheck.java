@@ -24,6 +24,7 @@ import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.replicator.sweep.HandoverReports.Report;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -204,7 +205,7 @@ final class RestCheck {
       Endpoint server = new Endpoint(left.ip(), left.port());
       Set<String> open = new HashSet<>(left.devices());
       open.removeIf(name -> isDone(server, name));
-      if (left.at().plus(cluster.reclaimAge()).isBefore(clock.instant())) {
+      if (left.at().plus(cluster.reclaimAge()).isBefore(WitnessedClock.proven(clock))) {
         open.removeIf(name -> isAway(server, name));
       }
       noteIfSilent(server, open);

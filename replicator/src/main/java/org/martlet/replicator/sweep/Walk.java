@@ -24,6 +24,7 @@ import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.HashRange;
+import org.martlet.common.runtime.WitnessedClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,7 +143,7 @@ final class Walk implements Source {
     Duration full = Comparators.max(pace.times().sweepInterval(), pace.restFor(fragments));
     rest = open.isEmpty() ? full : pace.earlyWalk();
     if (open.isEmpty()) {
-      probation().endRound(clock.instant());
+      probation().endRound(WitnessedClock.latest(clock));
       note();
     } else if (open.size() <= MAX_OPEN && clock.instant().isBefore(wholeLapEnded.plus(full))) {
       again.addAll(open);
@@ -157,7 +158,7 @@ final class Walk implements Source {
 
   private void store() {
     stored = clock.instant();
-    probation().store(stored);
+    probation().store(WitnessedClock.latest(clock));
   }
 
   @Override
@@ -179,7 +180,7 @@ final class Walk implements Source {
       return Set.of();
     }
     Probation probation = probation();
-    Instant limit = clock.instant().minus(keep);
+    Instant limit = WitnessedClock.proven(clock).minus(keep);
     absent.forEach(each -> probation.suspect(each.name().toString()));
     return absent.stream()
         .filter(each -> !probation.waitsSince(each.name().toString(), limit))

@@ -20,6 +20,7 @@ import org.martlet.common.protocol.RowVerdict;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.replica.Restoration;
@@ -131,7 +132,7 @@ public record RebuildHandler(
     if (store.loss().isSet() && store.loss().id().equals(loss)) {
       ended.accept(device);
       for (ListingKind each : ListingKind.values()) {
-        device.lastPass(each).write(store.environment().clock().instant());
+        device.lastPass(each).write(WitnessedClock.latest(store.environment().clock()));
       }
       store.loss().clear();
       LOG.info("device {}: its listings serve again", device.name());

@@ -35,6 +35,7 @@ import org.martlet.common.replication.RowBlocks;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowNames;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.listing.replica.ListingReplicas;
@@ -364,9 +365,9 @@ public final class ReplicationHandler {
   }
 
   private void note(ListingDevice device, LastPass pass) throws IOException {
-    Instant now = clock.instant();
+    Instant now = WitnessedClock.latest(clock);
     Optional<Instant> last = pass.latest();
-    if (last.isPresent() && rejoin.isStale(last.get(), now)) {
+    if (last.isPresent() && rejoin.isStale(last.get(), clock)) {
       throw new Refused(
           409,
           "Drive "

@@ -25,6 +25,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
 import org.martlet.common.protocol.UpdateBatch.StatUpdate;
 import org.martlet.common.runtime.ExponentialBackoff;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.Containers;
 import org.martlet.containerserver.listing.ListingFault;
 import org.martlet.containerserver.listing.ListingState;
@@ -335,7 +336,7 @@ public final class AccountReporter {
 
   private void postponeOrGiveUp(ListingStore store, DueReport mark) {
     Instant now = clock.instant();
-    if (mark.since().toInstant().plus(config.reclaimAge()).isBefore(now)) {
+    if (mark.since().toInstant().plus(config.reclaimAge()).isBefore(WitnessedClock.proven(clock))) {
       LOG.info(
           "{} has had no account since {} and is no longer reported",
           mark.container(),

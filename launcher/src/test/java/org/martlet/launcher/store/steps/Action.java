@@ -50,6 +50,8 @@ enum Action {
   FSCK(Role.WORK, Feature.LISTINGS, 3, stage -> stage.health::fsck),
   REPAIR(Role.OTHER, Feature.DAMAGE, 1, stage -> stage.health::repair),
   SKEW(Role.FAULT, Feature.SKEW, 3, stage -> stage.faults::skew),
+  WRONG_CLOCK(Role.FAULT, Feature.WEEKS, 2, stage -> stage.faults::wrongClock),
+  ALL_OFF(Role.FAULT, Feature.WEEKS, 1, stage -> stage.faults::allOff),
   CHANGE_RING(Role.FAULT, Feature.RINGS, 3, stage -> stage.faults::changeRing),
   STATUS(Role.OTHER, Feature.ALWAYS, 1, stage -> stage.health::status),
   DOWNLOAD(Role.WORK, Feature.TRAPS, 3, stage -> stage.comparison::download),

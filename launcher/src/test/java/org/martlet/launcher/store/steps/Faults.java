@@ -27,12 +27,13 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.store.model.Content;
+import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.ListingDamage;
 import org.martlet.launcher.store.world.Machine;
 
 /// Steps that break something, or change the rings.
 final class Faults {
-  /// How far a clock may be from the true time; see [KnownFault#WRONG_CLOCK].
+  /// How far a clock may be from the true time, but during [#wrongClock].
   static final Duration SKEW = Duration.ofSeconds(10);
 
   private final Stage stage;
@@ -177,6 +178,68 @@ final class Faults {
   void skew(Step step) {
     Skipped.unless(stage.clocks.skew().isPositive());
     step.oneOf("machine", stage.site.machines).skew(SKEW.multipliedBy(step.number("by", 0, 1, -1)));
+  }
+
+  /// One clock is far off while all services have a turn, or all clocks of the site are.
+  void wrongClock(Step step) throws IOException {
+    Duration by = Duration.ofDays(step.number("days", 30, 30, 3, -90));
+    List<Machine> wrong =
+        step.flag(Feature.WEEKS, 5, "one")
+            ? List.of(step.oneOf("machine", stage.site.machines))
+            : stage.site.machines;
+    settle(step);
+    wrong.forEach(machine -> machine.skew(by));
+    Violation.unless(
+        stage.site.first().status().warnings().stream()
+            .anyMatch(one -> one.kind().name().startsWith("CLOCK_")),
+        "status tells of a wrong clock");
+    stage.services.round();
+    stage.world.awaitIdle();
+    wrong.forEach(machine -> machine.skew(Duration.ZERO));
+    stage.comparison.touchRecent();
+  }
+
+  /// All machines are off for a month. Then an operator confirms the time, or it lasts for a day.
+  void allOff(Step step) throws IOException {
+    boolean isConfirmed = step.flag(Feature.WEEKS, 5, "confirmed");
+    settle(step);
+    stage.machines().forEach(this::stop);
+    stage.world.leap(Duration.ofDays(30));
+    startTogether();
+    stage.world.await(
+        "the opening of all disks",
+        () ->
+            stage.site.first().status().warnings().stream()
+                .noneMatch(one -> one.problem().contains("was last in touch")));
+    stage.comparison.read(step);
+    if (isConfirmed) {
+      stage.sites().forEach(site -> site.first().confirmClocks());
+    } else {
+      stage.services.replicate();
+      stage.world.leap(Duration.ofDays(1));
+    }
+    awaitClocks();
+    stage.services.replicate();
+  }
+
+  private void settle(Step step) throws IOException {
+    stage.services.release();
+    heal(step);
+    startAll();
+    stage.services.replicate();
+  }
+
+  /// No machine is ready before it has heard the others.
+  void startTogether() throws IOException {
+    for (Machine machine : stage.machines()) {
+      machine.launch();
+    }
+    stage.machines().forEach(Machine::awaitReady);
+  }
+
+  private void awaitClocks() {
+    stage.world.await(
+        "the end of the doubt", () -> stage.machines().stream().noneMatch(Machine::doubtsItsClock));
   }
 
   /// Takes one step of `martlet cluster apply`. If nothing is pending, a machine joins before, or a

@@ -5,10 +5,6 @@ enum KnownFault {
   /// A lost disk with the only replica looks as if nothing had been written, and the model knows
   /// no lost versions. `LostObjectsIT` has the damage of last replicas.
   LAST_COPY,
-  /// Disks that were all out of touch for `reclaim_age` are refused.
-  ALL_AWAY_FOR_A_WEEK,
-  /// A clock that is wrong by days deletes by age on a lone server.
-  WRONG_CLOCK,
   /// A mirror does not always pass on which version is current.
   MIRRORED_CHOICE;
 

@@ -104,6 +104,10 @@ public final class OpenSite {
     stage.faults.startAll();
   }
 
+  public void startTogether() throws IOException {
+    stage.faults.startTogether();
+  }
+
   public void awaitListings() {
     stage.health.awaitListings();
   }

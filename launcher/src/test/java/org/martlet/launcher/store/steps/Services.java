@@ -24,7 +24,8 @@ import picocli.CommandLine;
 
 /// Steps that run background work, whole or up to its nth request, and that let time pass.
 final class Services {
-  /// Replication runs within twice this time. No machine is off for longer, and no work parked.
+  /// Replication runs within twice this time. No machine is off for longer while others run,
+  /// and no work parked: the manual says that its disks would be refused.
   private static final Duration STRIDE = Duration.ofDays(3);
 
   private static final Duration GRACE = Duration.ofSeconds(100);
@@ -287,8 +288,7 @@ final class Services {
   }
 
   private void leap(Duration time) throws IOException {
-    if (KnownFault.ALL_AWAY_FOR_A_WEEK.isOpen()
-        && replicated.plus(STRIDE).isBefore(stage.clocks.now())) {
+    if (replicated.plus(STRIDE).isBefore(stage.clocks.now())) {
       release();
       stage.faults.startAll();
       replicate();

@@ -19,14 +19,12 @@ public final class Client {
   public final List<Call> acknowledged = Collections.synchronizedList(new ArrayList<>());
 
   private final World world;
-  private final S3Signer signer;
   private final String token;
   private volatile boolean hasFailed;
 
   Client(World world, Machine at, String login, String password, KeyPair key) {
     this.world = world;
     this.key = key;
-    this.signer = new S3Signer(key.id(), key.secret(), world.time);
     Answer answer =
         open(
                 at,
@@ -70,7 +68,8 @@ public final class Client {
         Headers given = new Headers();
         call.headers().forEach(given::set);
         Map<String, String> all = new TreeMap<>();
-        signer
+        // So a wrong clock of the server does not keep the client out.
+        new S3Signer(key.id(), key.secret(), at.clock())
             .sign(
                 call.method(),
                 URI.create(url(at) + call.target()),

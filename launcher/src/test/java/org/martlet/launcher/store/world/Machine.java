@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,6 +26,7 @@ import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Readiness;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.Platform;
@@ -36,6 +38,7 @@ import org.martlet.control.machine.Network.Ports;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.StorageNodes;
 import org.martlet.control.status.Survey;
+import org.martlet.control.witness.ClockWatch;
 import org.martlet.launcher.MachineServices;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.serve.MachineService;
@@ -173,7 +176,7 @@ public final class Machine {
     }
   }
 
-  void awaitReady() {
+  public void awaitReady() {
     Readiness readiness = process.runtime().readiness();
     world.await("the start of " + host + readiness.whyNot(), () -> readiness.whyNot().isEmpty());
   }
@@ -196,6 +199,22 @@ public final class Machine {
 
   public List<Loop> loops() {
     return timing.loops;
+  }
+
+  public InstantSource clock() {
+    return timing;
+  }
+
+  public boolean doubtsItsClock() {
+    return runs() && WitnessedClock.doubt(cluster().timing()).isPresent();
+  }
+
+  /// What `martlet confirm-clock` sends from this machine.
+  public void confirmClocks() {
+    StorageNodes all = new StorageNodes(cluster(), Duration.ofSeconds(30), nodes());
+    world.call(
+        "confirm-clock",
+        () -> all.ask(all.witnesses(), "POST", ClockWatch.PATH, (question, time) -> time));
   }
 
   public void skew(Duration ahead) {

@@ -10,6 +10,7 @@ import org.martlet.common.erasure.BodyId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -57,7 +58,7 @@ public final class CommitGate {
 
   /// Whether no record of this body passes any more, and the index shows all that have passed.
   public synchronized boolean close(BodyId body, Instant commitBy) {
-    if (!clock.instant().isAfter(commitBy)) {
+    if (!WitnessedClock.proven(clock).isAfter(commitBy)) {
       return false;
     }
     closedUpTo = Comparators.max(closedUpTo, commitBy);

@@ -11,6 +11,7 @@ import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fragment.ListedFragment;
 import org.martlet.common.http.Response;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.server.peer.PeerAnswers;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.IndexedObject;
@@ -28,7 +29,7 @@ record FragmentDrops(FragmentHomes homes, InstantSource clock) {
       CompletableFuture<DropResult> all = CompletableFuture.completedFuture(DropResult.GONE);
       for (ListedFragment fragment : call.store().fragments(call.policy(), body)) {
         boolean isNeeded =
-            call.holds().isHeld(body) || !clock.instant().isAfter(fragment.commitBy());
+            call.holds().isHeld(body) || !WitnessedClock.proven(clock).isAfter(fragment.commitBy());
         all =
             all.thenCombine(
                 call.device()

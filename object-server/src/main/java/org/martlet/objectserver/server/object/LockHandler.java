@@ -13,6 +13,7 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.protocol.VersionStanding;
 import org.martlet.common.protocol.VersionStanding.State;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.server.device.Primaries;
 import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
@@ -31,8 +32,8 @@ import org.martlet.objectserver.store.StoreFault;
 /// [ClaimHandler]. The tombstone is sent only after they have decided to remove the version. A
 /// device that lacks the version writes nothing, so no tombstone can come from there.
 ///
-/// A lock ends when both the device's clock and the sender's say so: a single clock that is ahead
-/// unlocks nothing.
+/// A lock ends when both the device's proven time and the sender's clock say so: a single clock
+/// that is ahead unlocks nothing.
 ///
 /// - Source: `docs/adr/0016-object-lock.md`.
 final class LockHandler {
@@ -136,7 +137,7 @@ final class LockHandler {
 
   /// The earlier of the device's time and the sender's.
   private Timestamp now(Timestamp sender) {
-    Timestamp own = Timestamp.of(clock.instant());
+    Timestamp own = Timestamp.of(WitnessedClock.proven(clock));
     return own.isAfter(sender) ? sender : own;
   }
 

@@ -11,6 +11,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -58,9 +59,9 @@ public final class PassHandler {
   }
 
   private Response note(Device device, OptionalInt policy, OptionalInt whole) throws StoreFault {
-    Instant now = clock.instant();
+    Instant now = WitnessedClock.latest(clock);
     Optional<Instant> last = device.store().lastPass();
-    if (last.isPresent() && rule.isStale(last.get(), now)) {
+    if (last.isPresent() && rule.isStale(last.get(), clock)) {
       throw new Refused(
           409,
           "Drive "

@@ -83,8 +83,7 @@ public final class ClosedDevice {
     Path volumes = root.resolve(DeviceOpening.VOLUMES);
     Disk disk = environment.disk();
     if (disk.exists(volumes) && !disk.list(volumes).isEmpty()) {
-      rule.check(
-          new LastPass(disk, root, LogDeviceStore.SERVICE), root, environment.clock().instant());
+      rule.check(new LastPass(disk, root, LogDeviceStore.SERVICE), root, environment.clock());
     }
   }
 }

@@ -18,6 +18,7 @@ import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskEntry;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.recon.QuarantineReport;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,7 +109,7 @@ final class Quarantine {
   /// @param items oldest first
   /// @return the items that stay
   private List<Item> removeFrom(List<Item> items) throws IOException {
-    Instant now = clock.instant();
+    Instant now = WitnessedClock.proven(clock);
     Instant tooOld = now.minus(limits.age());
     Instant oldEnough = now.minus(KEPT_AT_ANY_SIZE);
     long bytes = items.stream().filter(item -> item.limited).mapToLong(item -> item.bytes).sum();

@@ -1,0 +1,157 @@
+package org.martlet.common.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Ticker;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class WitnessedClockTest {
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration MONTH = Duration.ofDays(30);
+  private static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+
+  private static final class Machine extends Ticker implements Timing {
+    private Instant wall = START;
+    private long nanos;
+
+    void run(Duration time) {
+      step(time);
+      nanos += time.toNanos();
+    }
+
+    void step(Duration by) {
+      wall = wall.plus(by);
+    }
+
+    @Override
+    public long read() {
+      return nanos;
+    }
+
+    @Override
+    public Instant instant() {
+      return wall;
+    }
+
+    @Override
+    public Ticker ticker() {
+      return this;
+    }
+
+    @Override
+    public void sleep(Duration time) {
+      run(time);
+    }
+
+    @Override
+    public LoopTimer timer(String loop) {
+      return LoopTimer.system();
+    }
+  }
+
+  private final Machine machine = new Machine();
+  private final WitnessedClock clock = new WitnessedClock(machine);
+  private boolean areOthersHeard = true;
+
+  WitnessedClockTest() {
+    clock.await(() -> areOthersHeard);
+  }
+
+  private Duration lag() {
+    return Duration.between(WitnessedClock.proven(clock), clock.instant());
+  }
+
+  @Test
+  void aFirstStartAndSmallStepsAreBelieved() {
+    assertThat(lag()).isZero();
+    clock.recall(START.minus(WitnessedClock.FAR));
+    assertThat(lag()).isZero();
+    machine.step(WitnessedClock.LEAP);
+    assertThat(lag()).isZero();
+  }
+
+  @Test
+  void aLeapIsBelievedAfterADay() {
+    machine.step(MONTH);
+    assertThat(lag()).isEqualTo(MONTH);
+    machine.run(DAY.minusSeconds(1));
+    assertThat(lag()).isEqualTo(MONTH);
+    machine.run(Duration.ofSeconds(1));
+    assertThat(lag()).isZero();
+  }
+
+  @Test
+  void aLeapDoesNotInheritTheTrialOfAnEarlierOne() {
+    machine.step(DAY);
+    assertThat(lag()).isEqualTo(DAY);
+    machine.run(Duration.ofHours(23));
+    machine.step(MONTH);
+    machine.run(Duration.ofHours(1));
+    assertThat(lag()).isEqualTo(MONTH);
+  }
+
+  @Test
+  void aLaptopThatSleepsEveryNightDoesNotFallBehind() {
+    for (int night = 0; night < 100; night++) {
+      machine.step(Duration.ofHours(16));
+      assertThat(lag()).isLessThanOrEqualTo(Duration.ofDays(5));
+      machine.run(Duration.ofHours(8));
+    }
+  }
+
+  @Test
+  void aClockFarBehindIsBelievedOnlyWhenItIsConfirmed() {
+    machine.step(MONTH.negated());
+    assertThat(WitnessedClock.isBehind(clock)).isTrue();
+    machine.run(DAY.multipliedBy(3));
+    assertThat(WitnessedClock.isBehind(clock)).isTrue();
+    assertThat(lag()).isZero();
+    clock.confirm();
+    assertThat(WitnessedClock.doubt(clock)).isEmpty();
+  }
+
+  @Test
+  void theLatestNoteCounts() {
+    clock.recall(START.minus(MONTH));
+    clock.recall(START.minus(DAY));
+    clock.recall(START.minus(MONTH));
+    assertThat(lag()).isEqualTo(DAY);
+  }
+
+  @Test
+  void anotherMachineProvesOnlyWhatItHasReckoned() {
+    areOthersHeard = false;
+    clock.recall(START.minus(MONTH));
+    clock.hear(START.minus(MONTH));
+    assertThat(lag()).isEqualTo(MONTH);
+    clock.hear(START.minus(DAY));
+    assertThat(lag()).isEqualTo(DAY);
+    clock.hear(START);
+    assertThat(lag()).isZero();
+    assertThat(WitnessedClock.unseen(clock)).isZero();
+  }
+
+  @Test
+  void aSharedLeapStaysExcusedForADayWhenAnotherMachineBelievesItFirst() {
+    clock.recall(START.minus(MONTH));
+    clock.hear(START);
+    assertThat(lag()).isZero();
+    assertThat(WitnessedClock.unseen(clock)).isEqualTo(MONTH);
+    machine.run(DAY);
+    assertThat(WitnessedClock.unseen(clock)).isZero();
+  }
+
+  @Test
+  void withoutTheOtherMachinesNoTrialEndsAndNoTimeIsExcused() {
+    areOthersHeard = false;
+    clock.recall(START.minus(MONTH));
+    machine.run(DAY.multipliedBy(2));
+    assertThat(lag()).isEqualTo(MONTH);
+    assertThat(WitnessedClock.unseen(clock)).isZero();
+
+    areOthersHeard = true;
+    assertThat(WitnessedClock.unseen(clock)).isEqualTo(MONTH);
+  }
+}
