@@ -50,6 +50,12 @@ public final class WitnessedClock implements Timing {
   /// @param since by the ticker
   private record Leap(Duration size, long since) {}
 
+  /// What a later run must know.
+  ///
+  /// @param leap the one that is on trial, or zero
+  /// @param lasted how much of its trial is over
+  public record Note(Instant reckoned, Duration leap, Duration lasted) {}
+
   public WitnessedClock(Timing machine) {
     this.machine = machine;
     this.ticker = machine.ticker();
@@ -101,13 +107,27 @@ public final class WitnessedClock implements Timing {
     return reckoned;
   }
 
-  /// At the start: a disk has noted this time in an earlier run. The latest note counts.
-  public synchronized void recall(Instant noted) {
+  public synchronized Note note() {
     look();
-    Instant told = Duration.between(noted, wall).abs().compareTo(FAR) <= 0 ? wall : noted;
-    reckoned = hasRecalled ? Comparators.max(reckoned, told) : told;
+    return onTrial == null
+        ? new Note(reckoned, Duration.ZERO, Duration.ZERO)
+        : new Note(reckoned, onTrial.size, Duration.ofNanos(ticks - onTrial.since));
+  }
+
+  /// At the start: a disk has this note of an earlier run. The latest one counts. Its trial goes
+  /// on, or a machine that is switched off every night would fall behind for ever.
+  public synchronized void recall(Note note) {
+    look();
+    Instant told =
+        Duration.between(note.reckoned, wall).abs().compareTo(FAR) <= 0 ? wall : note.reckoned;
+    if (!hasRecalled || told.isAfter(reckoned)) {
+      reckoned = told;
+      onTrial =
+          note.leap.isPositive()
+              ? new Leap(note.leap, ticks - Comparators.min(note.lasted.abs(), TRIAL).toNanos())
+              : null;
+    }
     hasRecalled = true;
-    onTrial = null;
     look();
   }
 

@@ -59,6 +59,10 @@ class WitnessedClockTest {
     clock.await(() -> areOthersHeard);
   }
 
+  private void recall(Instant noted) {
+    clock.recall(new WitnessedClock.Note(noted, Duration.ZERO, Duration.ZERO));
+  }
+
   private Duration lag() {
     return Duration.between(WitnessedClock.proven(clock), clock.instant());
   }
@@ -66,7 +70,7 @@ class WitnessedClockTest {
   @Test
   void aFirstStartAndSmallStepsAreBelieved() {
     assertThat(lag()).isZero();
-    clock.recall(START.minus(WitnessedClock.FAR));
+    recall(START.minus(WitnessedClock.FAR));
     assertThat(lag()).isZero();
     machine.step(WitnessedClock.LEAP);
     assertThat(lag()).isZero();
@@ -102,6 +106,27 @@ class WitnessedClockTest {
   }
 
   @Test
+  void norDoesAMachineThatIsSwitchedOffEveryNight() {
+    WitnessedClock.Note note = clock.note();
+    for (int night = 0; night < 100; night++) {
+      machine.step(Duration.ofHours(16));
+      WitnessedClock next = new WitnessedClock(machine);
+      next.recall(note);
+      assertThat(Duration.between(WitnessedClock.proven(next), next.instant()))
+          .isBetween(Duration.ofHours(16), Duration.ofDays(5));
+      machine.run(Duration.ofHours(8));
+      note = next.note();
+    }
+  }
+
+  @Test
+  void theTrialOfAnEarlierRunProvesNoOtherLeap() {
+    machine.step(DAY);
+    clock.recall(new WitnessedClock.Note(START, MONTH, DAY));
+    assertThat(lag()).isEqualTo(DAY);
+  }
+
+  @Test
   void aClockFarBehindIsBelievedOnlyWhenItIsConfirmed() {
     machine.step(MONTH.negated());
     assertThat(WitnessedClock.isBehind(clock)).isTrue();
@@ -114,16 +139,16 @@ class WitnessedClockTest {
 
   @Test
   void theLatestNoteCounts() {
-    clock.recall(START.minus(MONTH));
-    clock.recall(START.minus(DAY));
-    clock.recall(START.minus(MONTH));
+    recall(START.minus(MONTH));
+    recall(START.minus(DAY));
+    recall(START.minus(MONTH));
     assertThat(lag()).isEqualTo(DAY);
   }
 
   @Test
   void anotherMachineProvesOnlyWhatItHasReckoned() {
     areOthersHeard = false;
-    clock.recall(START.minus(MONTH));
+    recall(START.minus(MONTH));
     clock.hear(START.minus(MONTH));
     assertThat(lag()).isEqualTo(MONTH);
     clock.hear(START.minus(DAY));
@@ -135,7 +160,7 @@ class WitnessedClockTest {
 
   @Test
   void aSharedLeapStaysExcusedForADayWhenAnotherMachineBelievesItFirst() {
-    clock.recall(START.minus(MONTH));
+    recall(START.minus(MONTH));
     clock.hear(START);
     assertThat(lag()).isZero();
     assertThat(WitnessedClock.unseen(clock)).isEqualTo(MONTH);
@@ -146,7 +171,7 @@ class WitnessedClockTest {
   @Test
   void withoutTheOtherMachinesNoTrialEndsAndNoTimeIsExcused() {
     areOthersHeard = false;
-    clock.recall(START.minus(MONTH));
+    recall(START.minus(MONTH));
     machine.run(DAY.multipliedBy(2));
     assertThat(lag()).isEqualTo(MONTH);
     assertThat(WitnessedClock.unseen(clock)).isZero();

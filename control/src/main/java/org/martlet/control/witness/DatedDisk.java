@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.device.LastPass;
+import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.runtime.WitnessedClock;
 import org.slf4j.Logger;
@@ -25,8 +25,9 @@ final class DatedDisk implements Continuity {
   private final String service;
   private final Disk disk;
   private final WitnessedClock clock;
-  private @Nullable LastPass note;
+  private @Nullable ClockFile file;
   private Instant noted = Instant.EPOCH;
+  private Duration notedLeap = Duration.ZERO;
 
   /// Above 0 if the last opening may have failed because the clock was in doubt.
   private int looksOfGrace;
@@ -40,13 +41,13 @@ final class DatedDisk implements Continuity {
 
   @Override
   public void recall(Path directory) {
-    LastPass.lastRun(disk, directory, service).ifPresent(clock::recall);
+    new ClockFile(disk, directory, service).read().ifPresent(clock::recall);
     stamps.recall(directory);
   }
 
   @Override
   public void admit(Path directory) throws IOException {
-    note = LastPass.ofClock(disk, directory, service);
+    file = new ClockFile(disk, directory, service);
     noted = Instant.EPOCH;
     looksOfGrace = WitnessedClock.doubt(clock).isPresent() ? GRACE : 0;
     stamps.admit(directory);
@@ -72,11 +73,15 @@ final class DatedDisk implements Continuity {
   }
 
   private void noteAfter(Duration lag) {
-    Instant now = clock.reckoned();
-    if (note != null && Duration.between(noted, now).abs().compareTo(lag) >= 0) {
-      noted = now;
+    WitnessedClock.Note now = clock.note();
+    boolean isDue =
+        Duration.between(noted, now.reckoned()).abs().compareTo(lag) >= 0
+            || !now.leap().equals(notedLeap);
+    if (file != null && isDue) {
+      noted = now.reckoned();
+      notedLeap = now.leap();
       try {
-        note.write(now);
+        file.write(now);
       } catch (IOException e) {
         LOG.debug("the time cannot be noted, so the next start may doubt the clock", e);
       }

@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.device.LastPass;
+import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.control.cluster.Platform;
@@ -153,7 +154,8 @@ public final class MachineServer {
   private static Instant lastRun(Machine machine) {
     Instant now = Instant.now();
     return machine.disks().stream()
-        .flatMap(disk -> LastPass.lastRun(new RealDisk(), disk.path(), "object").stream())
+        .flatMap(disk -> new ClockFile(new RealDisk(), disk.path(), "object").read().stream())
+        .map(WitnessedClock.Note::reckoned)
         .max(Instant::compareTo)
         .filter(now::isAfter)
         .orElse(now);

@@ -159,6 +159,23 @@ class WrongClocksIT {
     assertThat(status("GET", "/files/kept")).isEqualTo(200);
   }
 
+  @Test
+  void aRestartDoesNotBeginTheDayAgain() throws IOException {
+    open("1x1");
+    skew(MONTH);
+    assertNothingGoes();
+
+    for (int run = 0; run < 2; run++) {
+      assertThat(machines.getFirst().doubtsItsClock()).isTrue();
+      world.leap(Duration.ofHours(13));
+      site.stop();
+      site.start();
+    }
+
+    assertThat(machines.getFirst().doubtsItsClock()).isFalse();
+    assertAllGoes();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aClockFarBehindTakesNoWritesUntilItIsSet(boolean restarts) throws IOException {
