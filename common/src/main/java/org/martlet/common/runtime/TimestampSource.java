@@ -26,6 +26,7 @@ public final class TimestampSource {
   private final InstantSource clock;
   private final TreeSet<Long> ahead = new TreeSet<>();
   private long last;
+  private long lastReading;
 
   public TimestampSource(InstantSource clock) {
     this.clock = clock;
@@ -38,7 +39,7 @@ public final class TimestampSource {
 
   /// The present time, or the first free moment after another timestamp if that is later.
   public synchronized Timestamp nextAfter(Timestamp other) {
-    long now = now();
+    long now = now(reading());
     long wanted = other.ticks() + 1;
     if (wanted - now <= NEAR_TICKS || ahead.size() >= AHEAD_MAX) {
       return Timestamp.ofTicks(forward(wanted));
@@ -49,14 +50,30 @@ public final class TimestampSource {
     return Timestamp.ofTicks(wanted);
   }
 
-  private long now() {
-    long ticks = Timestamp.of(clock.instant()).ticks();
+  private long reading() {
+    return Timestamp.of(clock.instant()).ticks();
+  }
+
+  /// @param ticks a reading of the clock
+  private long now(long ticks) {
     boolean wasAhead = last - ticks > LEAP_TICKS && !WitnessedClock.isBehind(clock);
-    return wasAhead ? ticks : Math.max(ticks, last + 1);
+    return wasAhead ? ticks : Math.max(ticks, last + stride(ticks));
+  }
+
+  /// Until the clock has caught up, dates go on at half its speed, from a new second. If they stood
+  /// still, `If-Modified-Since` would miss an overwrite.
+  private long stride(long ticks) {
+    long second = Timestamp.TICKS_PER_SECOND;
+    if (lastReading - ticks > second) {
+      return second;
+    }
+    return last - lastReading > second ? Math.max(1, (ticks - lastReading) / 2) : 1;
   }
 
   private long forward(long atLeast) {
-    long ticks = Math.max(atLeast, now());
+    long reading = reading();
+    long ticks = Math.max(atLeast, now(reading));
+    lastReading = reading;
     while (ahead.contains(ticks)) {
       ticks++;
     }

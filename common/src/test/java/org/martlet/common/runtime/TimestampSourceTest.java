@@ -31,11 +31,24 @@ class TimestampSourceTest {
   }
 
   @Example
-  void goesOneTickForwardWhileTheClockStandsOrGoesBack() {
+  void goesOneTickForwardWhileTheClockStandsOrGoesBackALittle() {
     Timestamp first = source.next();
     assertThat(source.next()).isEqualTo(first.nextTick());
-    clock.set(clock.instant().minusSeconds(100));
+    clock.set(clock.instant().minusMillis(500));
     assertThat(source.next()).isEqualTo(first.nextTick().nextTick());
+  }
+
+  @Example
+  void datesDoNotStandStillUntilAClockThatWasSetBackHasCaughtUp() {
+    long second = source.next().toInstant().getEpochSecond();
+    clock.set(clock.instant().minusSeconds(100));
+    for (int write = 0; write < 110; write++) {
+      clock.advance(Duration.ofSeconds(2));
+      long before = second;
+      second = source.next().toInstant().getEpochSecond();
+      assertThat(second).isGreaterThan(before);
+    }
+    assertThat(second).isEqualTo(clock.instant().getEpochSecond());
   }
 
   @Example

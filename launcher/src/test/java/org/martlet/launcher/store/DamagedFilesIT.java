@@ -36,6 +36,8 @@ class DamagedFilesIT {
       List.of(
           "summaries/.*",
           "object.uploads",
+          "object.clock",
+          "container.clock",
           "object.stamps.*",
           "container.stamps.*",
           "object-0.whole.last-pass",
