@@ -308,8 +308,20 @@ final class Services {
     round();
     for (Instant end = stage.clocks.now().plus(time);
         stage.clocks.now().isBefore(end) && !isEnough.getAsBoolean(); ) {
+      awaitPasses();
       stage.world.leap(Comparators.min(time, STRIDE.multipliedBy(2)));
       round();
+    }
+  }
+
+  /// Disks are opened again in real time, and one may miss a round. No week passes meanwhile.
+  private void awaitPasses() {
+    Instant lately = stage.clocks.now().minus(Duration.ofDays(1));
+    long begun = System.nanoTime();
+    while (stage.machines().stream().anyMatch(machine -> machine.lacksPassSince(lately))
+        && !World.isOverdue(begun)) {
+      stage.world.awaitIdle();
+      replicate();
     }
   }
 

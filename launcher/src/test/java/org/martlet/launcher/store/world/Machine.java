@@ -10,12 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.RealDisk;
@@ -199,6 +203,25 @@ public final class Machine {
 
   public List<Loop> loops() {
     return timing.loops;
+  }
+
+  /// Whether one of its disks in the rings was last compared with the others before a moment.
+  public boolean lacksPassSince(Instant moment) {
+    return runs()
+        && cluster().objectRing(cluster().policies().byDefault()).current().devices().stream()
+            .filter(device -> device.ip().equals(host))
+            .map(device -> home.devices().resolve(device.device()))
+            .flatMap(
+                root -> Stream.of("object", "container", "account").map(s -> lastPass(root, s)))
+            .anyMatch(last -> last.filter(moment::isAfter).isPresent());
+  }
+
+  private Optional<Instant> lastPass(Path root, String service) {
+    try {
+      return new LastPass(disk, root, service).read();
+    } catch (IOException damaged) {
+      return Optional.empty();
+    }
   }
 
   public InstantSource clock() {
