@@ -47,6 +47,7 @@ enum Action {
   WIPE(Role.FAULT, Feature.DAMAGE, 2, stage -> stage.faults::wipe),
   FLIP(Role.FAULT, Feature.DAMAGE, 2, stage -> stage.faults::flip),
   LOSE_LISTINGS(Role.FAULT, Feature.LISTINGS, 1, stage -> stage.faults::loseListings),
+  LOSE_VERSION(Role.FAULT, Feature.LISTINGS, 1, stage -> new Losses(stage)::loseVersion),
   FSCK(Role.WORK, Feature.LISTINGS, 3, stage -> stage.health::fsck),
   REPAIR(Role.OTHER, Feature.DAMAGE, 1, stage -> stage.health::repair),
   SKEW(Role.FAULT, Feature.SKEW, 3, stage -> stage.faults::skew),

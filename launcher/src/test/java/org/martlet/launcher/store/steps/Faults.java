@@ -78,7 +78,7 @@ final class Faults {
   }
 
   /// What its trapped work has not sent yet is lost.
-  private void stop(Machine machine) {
+  void stop(Machine machine) {
     stage.world.network.whileDead(
         machine.host,
         () -> {
@@ -157,7 +157,8 @@ final class Faults {
     boolean hasOtherCopies =
         stage.site.shape.machines() * stage.site.shape.disks() >= 3
             && damaged.orElse(disk).equals(disk);
-    Skipped.unless(hasOtherCopies || !KnownFault.LAST_COPY.isOpen());
+    // To lose all disks of a name is an inherent limit. [Losses] damages the last replicas.
+    Skipped.unless(hasOtherCopies);
     damaged = Optional.of(disk);
     return disk;
   }
@@ -222,7 +223,7 @@ final class Faults {
     stage.services.replicate();
   }
 
-  private void settle(Step step) throws IOException {
+  void settle(Step step) throws IOException {
     stage.services.release();
     heal(step);
     startAll();

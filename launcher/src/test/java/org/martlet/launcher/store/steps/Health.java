@@ -61,7 +61,7 @@ record Health(Stage stage) {
     stage.comparison.all(Comparison.Rigour.READABLE);
   }
 
-  /// No step takes the last copy of anything, so all damage that it reports is a fault.
+  /// No step leaves anything lost, so all damage that it reports is a fault.
   void fsck(Step step) {
     Skipped.unless(stage.site.isConnected() && !stage.services.isHeld());
     check(step.pick("with", "--json", "--bytes"));
