@@ -94,7 +94,12 @@ class GoldenFormatTest {
             .as(file)
             .isEqualTo(GoldenDevice.golden(file));
       }
-      assertThat(contents).as("and object.lock").hasSize(GoldenDevice.FILES.size() + 1);
+      assertThat(contents)
+          .as("and object.lock, and the two damaged entries")
+          .hasSize(GoldenDevice.FILES.size() + 3)
+          .containsKeys(
+              Machine.ROOT.resolve("quarantine/log-00000001-0000000000000568"),
+              Machine.ROOT.resolve("quarantine/log-00000003-00000000000013e8"));
       assertThat(GoldenDevice.indexText(machine))
           .isEqualTo(new String(GoldenDevice.golden(GoldenDevice.INDEX), US_ASCII));
     }
