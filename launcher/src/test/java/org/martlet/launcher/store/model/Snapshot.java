@@ -75,7 +75,8 @@ public final class Snapshot {
                                 one.mayBeRemovedByClient()
                                     || one.mayHaveExpired(name.clocks)
                                     || one.ranks().size() > 2);
-            if (isExact && isUntouched) {
+            // If versioning was suspended meanwhile, the kind of its delete marker is unknown.
+            if (isExact && isUntouched && bucket.versioning.must(on -> on)) {
               anything.end(Attempt.Outcome.REFUSED, name.clocks);
               if (!then.equals(now)) {
                 then.ifPresentOrElse(
