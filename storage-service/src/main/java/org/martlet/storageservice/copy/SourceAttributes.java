@@ -1,6 +1,5 @@
 package org.martlet.storageservice.copy;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,17 +17,12 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.container.Tags;
 import org.martlet.storageservice.large.Manifest;
+import org.martlet.storageservice.likeness.Likeness;
 import org.martlet.storageservice.object.ObjectTags;
-import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.object.Symlink;
 
 /// Translates what a source says of a version into stored attributes.
 public final class SourceAttributes {
-  private static final String GROUPS = "http://acs.amazonaws.com/groups/global/";
-  private static final Map<String, String> READERS =
-      Map.of(
-          GROUPS + "AllUsers", PublicAcl.EVERYBODY, GROUPS + "AuthenticatedUsers", PublicAcl.USERS);
-
   private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}(-[0-9]+)?");
 
   private SourceAttributes() {}
@@ -66,12 +60,11 @@ public final class SourceAttributes {
   }
 
   private static void add(SourceVersion.S3 s3, Headers stored) {
-    checksum(s3.checksums()).forEach(stored::set);
+    if (!s3.checksums().isEmpty()) {
+      stored.set(Attributes.CHECKSUM, Likeness.checksum(s3));
+    }
     s3.retention()
-        .map(
-            kept ->
-                new Retention(
-                    kept.compliance(), kept.until().plusNanos(999_999_999).getEpochSecond()))
+        .map(Likeness::retention)
         .ifPresent(kept -> stored.set(Register.RETENTION.header(), kept.stored()));
     if (s3.legalHold()) {
       stored.set(Register.LEGAL_HOLD.header(), "ON");
@@ -99,26 +92,12 @@ public final class SourceAttributes {
     }
   }
 
-  /// The attribute for one of the checksums of an object, if it has any.
-  private static Headers checksum(Map<String, String> checksums) {
-    return checksums.entrySet().stream()
-        .min(Map.Entry.comparingByKey())
-        .map(
-            sum ->
-                Headers.of(
-                    Attributes.CHECKSUM,
-                    sum.getKey()
-                        + (sum.getValue().contains("-") ? " COMPOSITE " : " FULL_OBJECT ")
-                        + sum.getValue()))
-        .orElseGet(Headers::new);
-  }
-
   /// A private object needs an ACL only where the bucket's would open it.
   static Optional<String> acl(SourceAcl acl, ContainerInfo container) {
     String readers =
         acl.grants().stream()
             .filter(grant -> isKept(grant, container))
-            .map(grant -> READERS.getOrDefault(grant.grantee(), ""))
+            .flatMap(grant -> Likeness.element(grant).stream())
             .distinct()
             .sorted()
             .collect(Collectors.joining(","));
@@ -137,8 +116,7 @@ public final class SourceAttributes {
   }
 
   private static boolean isKept(SourceAcl.Grant grant, ContainerInfo container) {
-    return READERS.containsKey(grant.grantee())
-        && List.of("READ", "FULL_CONTROL").contains(grant.permission())
+    return Likeness.element(grant).isPresent()
         && !container.refusesAcls()
         && !container.rules().blocked().blockAcls();
   }
