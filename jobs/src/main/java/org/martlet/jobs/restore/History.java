@@ -103,6 +103,6 @@ record History(VersionedBucket bucket, RestoreStore store, int rows) {
   }
 
   private NameWalk walk(ListingPart part, Timestamp time) {
-    return new NameWalk(bucket, new EarlierChoices(store), part, time);
+    return new NameWalk(bucket, store.choices(), part, time);
   }
 }

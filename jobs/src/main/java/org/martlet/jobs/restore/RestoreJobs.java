@@ -17,6 +17,7 @@ import org.martlet.jobs.Runner;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.object.EarlierChoices;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// The restores of all buckets. Only proxies [#resume] to do the work, and each takes one at a
@@ -55,7 +56,9 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
 
   public static RestoreJobs over(StorageService service) {
     return new RestoreJobs(
-        service.own().in(RestoreStore.ACCOUNT, RestoreStore.CONTAINER, RestoreStore.MAX_BYTES),
+        service
+            .own()
+            .in(EarlierChoices.ACCOUNT, EarlierChoices.CONTAINER, EarlierChoices.MAX_BYTES),
         path -> new ClusterBucket(service, path),
         service.cluster().timing(),
         Runner.BEAT,

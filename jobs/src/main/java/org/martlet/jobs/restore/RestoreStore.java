@@ -1,7 +1,6 @@
 package org.martlet.jobs.restore;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -9,10 +8,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.model.Sha256;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.object.EarlierChoices;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
@@ -26,10 +25,7 @@ import tools.jackson.databind.ObjectReader;
 /// @param key the hash of the bucket's path
 record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
 
-  static final String ACCOUNT = ".restores";
-  static final String CONTAINER = "jobs";
   static final String OPEN = "open/";
-  static final int MAX_BYTES = 2 << 20;
   private static final int ATTEMPTS = 20;
 
   /// An undo that begins on the last day has time to end.
@@ -40,7 +36,7 @@ record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
       Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   static RestoreStore of(SmallObjects objects, ObjectPath bucket, InstantSource clock) {
-    return new RestoreStore(objects, hash(bucket.account() + "/" + bucket.container()), clock);
+    return new RestoreStore(objects, EarlierChoices.keyOf(bucket), clock);
   }
 
   StoredDocument<RestoreJob> job() {
@@ -93,8 +89,8 @@ record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
         number + 1 < pages ? Optional.of(Long.toString(number + 1)) : Optional.empty());
   }
 
-  StoredDocument<EarlierChoices.Stored> choices(String name) {
-    return document("choices/" + key + "/" + hash(name), EarlierChoices.Stored.class);
+  EarlierChoices choices() {
+    return new EarlierChoices(objects, key, clock);
   }
 
   @CanIgnoreReturnValue
@@ -106,10 +102,6 @@ record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
 
   private String id(Restore restore) {
     return key + "/" + restore.begun().toEpochMilli() + "/" + restore.number();
-  }
-
-  private static String hash(String text) {
-    return Sha256.hex(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private <T> StoredDocument<T> document(String name, Class<T> type) {

@@ -15,6 +15,7 @@ import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.object.Choice;
 
 /// One turn at a restore: it plans a page, stores it, takes its steps, and stores the progress.
 ///
@@ -167,7 +168,7 @@ final class RestoreWork implements Run.Work<RestoreJob> {
     }
     Optional<Choice> replaced = state.now().choice().filter(any -> step.wanted().isPresent());
     if (replaced.isPresent()) {
-      new EarlierChoices(store).add(step.name(), replaced.get());
+      store.choices().add(step.name(), replaced.get());
     }
     Timestamp clock = new Timestamp(Math.max(earliest.ticks(), since.ticks() + 1), offset);
     bucket.change(restore().order(), step, clock);

@@ -1,0 +1,6 @@
+package org.martlet.storageservice.object;
+
+import org.martlet.common.model.Timestamp;
+
+/// A version was made current.
+public record Choice(Timestamp at, Timestamp version) {}
