@@ -101,14 +101,14 @@ public final class MirrorCommand extends CommandGroup {
       OneMirror mirror = choice.find(api);
       if (dryRun) {
         Verification result = MirrorVerifyCommand.await(api, mirror);
-        MirrorVerifyCommand.show(result, out);
+        MirrorVerifyCommand.show(api, mirror, result, out);
         MirrorVerifyCommand.requireDone(result);
         return;
       }
       confirm(
           yes,
           out,
-          "This also sends versions that the destination has removed, if it no longer has their tombstones. --dry-run shows what it lacks.");
+          "This also brings back the versions and delete markers that were removed at the destination. --dry-run shows what it lacks.");
       api.call(MirrorRequests.RESYNC, mirror);
       out.println(BEGUN);
     }

@@ -42,6 +42,13 @@ public final class ForeignClock {
     return Timestamp.max(clock, next);
   }
 
+  /// The next clock for a version whose record has a tombstone. It has the same tick.
+  public static Timestamp beside(Timestamp clock, boolean isLockable) {
+    long number = (clock.offset() | FLAG) >>> Short.SIZE;
+    return new Timestamp(
+        clock.ticks(), (number + 1) << Short.SIZE | LockableVersion.offset(0, isLockable));
+  }
+
   private static int order(Timestamp clock) {
     return (int) (clock.offset() >> ORDER_SHIFT) & MAX_ORDER;
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +34,14 @@ class SecondSiteIT {
 
   private record Server(Path root, String url, MartletProcess process) {}
 
+  private static final String CONDITIONAL_WRITE =
+      """
+      curl -s -w '%{http_code}' --aws-sigv4 aws:amz:us-east-1:s3 -u "OPERATOR:$AWS_SECRET_ACCESS_KEY" \\
+        -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' -H 'If-None-Match: *' -X PUT -d x "$url/photos/lock"
+      """;
+
   @TempDir Path work;
+  private List<Handbook.Block> blocks;
   private final Map<String, Server> sites = new HashMap<>();
 
   @AfterEach
@@ -41,28 +49,84 @@ class SecondSiteIT {
     sites.values().forEach(site -> site.process.close());
   }
 
+  @BeforeEach
+  void setUp() throws IOException {
+    blocks = Handbook.read(MartletProcess.home().resolve("docs/run/second-site.md")).blocks();
+    start("a", 1);
+    start("b", 2);
+    runChapter("Set it up");
+  }
+
   @Test
   @Timeout(900)
   void theFirstSiteIsLostAndClientsComeBack() throws IOException {
-    List<Handbook.Block> blocks =
-        Handbook.read(MartletProcess.home().resolve("docs/run/second-site.md")).blocks();
-    start("a", 1);
-    start("b", 2);
-    runChapter(blocks, "Set it up");
     String before = versions("a");
-
     sites.get("a").process.close();
     assertThat(versions("b")).isEqualTo(before);
-    runChapter(blocks, "The first site is lost");
+    runChapter("The first site is lost");
 
     start("a", 3);
-    run("a", blocks.getFirst().commands());
-    runChapter(blocks, "Fill a new first site");
-    runChapter(blocks, "Go back");
+    createBucket("a");
+    runChapter("Fill a new first site");
+    goBack();
+  }
+
+  @Test
+  @Timeout(1500)
+  void theFirstSiteIsAwayAndThenLosesVersionsAndBuckets() throws IOException {
+    sites.get("a").process.close();
+    runChapter("The first site is lost");
+    start("a", 1);
+    runChapter("If the first site was only away");
+    assertThat(run("b", CONDITIONAL_WRITE)).contains("200");
+    goBack();
+
+    String before = versions("a");
+    destroyVersions("a");
+    runChapter("Versions were destroyed at the first site");
+    runChapter("Go back");
+    assertThat(List.of(versions("a"), versions("b"))).containsOnly(before);
+
+    for (String site : List.of("a", "b")) {
+      destroyVersions(site);
+      run(site, "aws s3 rb s3://photos");
+      createBucket(site);
+      if (site.equals("a")) {
+        run("b", chapter("Fill a new first site").getFirst().commands());
+        runChapter("Go back");
+      } else {
+        runChapter("The bucket was deleted at the second site");
+      }
+      assertThat(List.of(versions("a"), versions("b"))).containsOnly(before);
+    }
+    replicatesAgain();
+  }
+
+  private void goBack() {
+    runChapter("Go back");
     assertThat(versions("a")).isEqualTo(versions("b"));
     assertThat(run("a", "aws s3 ls s3://photos")).doesNotContain("dog.txt");
-    run("a", "echo elk | aws s3 cp - s3://photos/elk.txt; martlet mirror status --wait");
-    assertThat(run("b", "aws s3 cp s3://photos/elk.txt -")).contains("elk");
+    replicatesAgain();
+  }
+
+  private void replicatesAgain() {
+    String text = UUID.randomUUID().toString();
+    run("a", "echo " + text + " | aws s3 cp - s3://photos/elk.txt; martlet mirror status --wait");
+    assertThat(run("b", "aws s3 cp s3://photos/elk.txt -")).contains(text);
+  }
+
+  private void createBucket(String site) {
+    run(site, blocks.getFirst().commands());
+  }
+
+  private void destroyVersions(String site) {
+    run(
+        site,
+        """
+        aws s3api list-object-versions --bucket photos --output json \\
+          --query '{Objects: [Versions, DeleteMarkers][].{Key: Key, VersionId: VersionId}}' > all.json
+        aws s3api delete-objects --bucket photos --delete file://all.json""");
+    assertThat(versions(site)).doesNotContain(".txt");
   }
 
   private void start(String name, int number) throws IOException {
@@ -87,16 +151,20 @@ class SecondSiteIT {
             "--storage-port=" + PORT,
             "--port=" + (PORT + 4),
             "--console-port=" + (PORT + 5),
-            Files.createDirectory(root.resolve("disk")).toString());
+            Files.createDirectories(root.resolve("disk")).toString());
     sites.put(name, new Server(root, "http://" + host + ":" + (PORT + 4), process));
     process.await(Pattern.compile(" ready$"));
   }
 
-  private void runChapter(List<Handbook.Block> blocks, String chapter) {
+  private List<Handbook.Block> chapter(String name) {
     List<Handbook.Block> own =
-        blocks.stream().filter(block -> block.chapter().equals(chapter)).toList();
-    assertThat(own).as(chapter).isNotEmpty();
-    for (Handbook.Block block : own) {
+        blocks.stream().filter(block -> block.chapter().equals(name)).toList();
+    assertThat(own).as(name).isNotEmpty();
+    return own;
+  }
+
+  private void runChapter(String name) {
+    for (Handbook.Block block : chapter(name)) {
       for (String site : block.machines()) {
         String printed = run(site, block.commands());
         assertThat(Handbook.missing(block.shown(), printed)).as(printed).isEmpty();

@@ -25,6 +25,7 @@ import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 
 /// Sends or compares some records of a bucket, and collects the results. Names go side by side, and
 /// the records of each in order.
@@ -52,6 +53,7 @@ final class Batch {
   private final Semaphore streams = new Semaphore(STREAMS_AT_ONCE, true);
   private final AtomicLong changed = new AtomicLong();
   private final Queue<MirrorFinding> findings = new ConcurrentLinkedQueue<>();
+  private final Queue<MirrorFinding> notes = new ConcurrentLinkedQueue<>();
   private final Queue<MirrorFinding> refused = new ConcurrentLinkedQueue<>();
 
   private Batch(Tools tools) {
@@ -152,12 +154,33 @@ final class Batch {
 
   private void compare(Subject subject) throws SourceFault, InterruptedException {
     Compared found = tools.sides.compare(subject);
-    switch (found.kind()) {
-      case EQUAL -> {}
-      case CHANGED_THERE -> changed.incrementAndGet();
-      case MISSING -> findings.add(finding(subject, ("missing. " + found.detail()).strip()));
-      case DIFFERENT -> findings.add(finding(subject, ("different. " + found.detail()).strip()));
+    add(finding(subject, found.detail()), found.kind());
+  }
+
+  static Batch ofSurplus(Tools tools, Surplus page) {
+    Batch batch = new Batch(tools);
+    for (Surplus.Found one : page.found()) {
+      batch.add(new MirrorFinding(one.name(), one.version(), one.how().detail()), one.how().kind());
     }
+    return batch;
+  }
+
+  private void add(MirrorFinding about, Compared.Kind kind) {
+    switch (kind) {
+      case EQUAL -> {}
+      case CHANGED_THERE -> {
+        changed.incrementAndGet();
+        notes.add(worded("changed there.", about));
+      }
+      case LEFT_OUT -> notes.add(about.name().isEmpty() ? about : worded("left out.", about));
+      case MISSING -> findings.add(worded("missing.", about));
+      case DIFFERENT -> findings.add(worded("different.", about));
+    }
+  }
+
+  private static MirrorFinding worded(String verdict, MirrorFinding about) {
+    return new MirrorFinding(
+        about.name(), about.version(), (verdict + " " + about.reason()).strip());
   }
 
   private static MirrorFinding finding(Subject subject, String reason) {
@@ -172,6 +195,11 @@ final class Batch {
   /// What has failed for now, or differs.
   List<MirrorFinding> findings() {
     return findings.stream().sorted(Comparator.comparing(MirrorFinding::name)).toList();
+  }
+
+  /// Differences that are no fault. One without a name is about the whole comparison.
+  List<MirrorFinding> notes() {
+    return notes.stream().sorted(Comparator.comparing(MirrorFinding::name)).toList();
   }
 
   List<MirrorFinding> refused() {

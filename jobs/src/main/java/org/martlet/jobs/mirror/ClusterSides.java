@@ -28,6 +28,7 @@ import org.martlet.storageservice.mirror.Mirroring;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 import org.martlet.storageservice.wiring.StorageService;
 import tools.jackson.core.JacksonException;
 
@@ -93,6 +94,17 @@ record ClusterSides(StorageService service, Mirroring mirroring) implements Side
   @Override
   public Compared compare(Subject subject) throws SourceFault, InterruptedException {
     return mirroring.compare(caller(), subject);
+  }
+
+  @Override
+  public Surplus surplus(ObjectPath bucket, Mirror mirror, String after)
+      throws SourceFault, InterruptedException {
+    return mirroring.to(mirror).surplus(caller(), bucket, mirror, after);
+  }
+
+  @Override
+  public void probe(ObjectPath bucket, Mirror mirror) throws SourceFault, InterruptedException {
+    hold(bucket, mirror, Timestamp.ZERO);
   }
 
   @Override

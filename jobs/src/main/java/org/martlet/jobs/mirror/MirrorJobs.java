@@ -144,6 +144,14 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
     return store.walk(Listed.of(bucket, mirror), Purpose.VERIFY).read().map(Verification::of);
   }
 
+  /// Empty if the present or last comparison has no such page, or that has expired.
+  public Optional<FindingsPage> reportPage(ObjectPath bucket, Mirror mirror, int number)
+      throws InterruptedException {
+    return verification(bucket, mirror).filter(last -> number < last.pages()).isPresent()
+        ? store.readPage(mirror, number)
+        : Optional.empty();
+  }
+
   @Override
   public List<ListedJob> list() throws InterruptedException {
     return FewAtOnce.found(

@@ -127,6 +127,7 @@ public final class MirrorReports implements MirrorOverview.Reader {
 
   public MirrorsOfBucket of(ObjectPath bucket, UnaryOperator<String> accounts)
       throws InterruptedException {
+    new Probes(sides, store).askBriefly(bucket);
     ContainerInfo settings = sides.settings(bucket);
     return new MirrorsOfBucket(
         statuses(

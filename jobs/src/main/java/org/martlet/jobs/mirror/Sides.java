@@ -14,6 +14,7 @@ import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 
 /// What a walk needs of this cluster and of the destinations.
 ///
@@ -34,6 +35,12 @@ interface Sides {
   Sent send(Subject subject) throws SourceFault, InterruptedException;
 
   Compared compare(Subject subject) throws SourceFault, InterruptedException;
+
+  Surplus surplus(ObjectPath bucket, Mirror mirror, String after)
+      throws SourceFault, InterruptedException;
+
+  /// Returns if the destination takes copies of the mirror. It writes nothing.
+  void probe(ObjectPath bucket, Mirror mirror) throws SourceFault, InterruptedException;
 
   /// Moves the hold at the destination.
   void hold(ObjectPath bucket, Mirror mirror, Timestamp since)

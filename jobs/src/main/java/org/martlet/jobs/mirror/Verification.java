@@ -2,6 +2,7 @@ package org.martlet.jobs.mirror;
 
 import java.time.Instant;
 import java.util.List;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.mirror.MirrorFinding;
 
 /// The present or last comparison of a mirror's two sides.
@@ -11,6 +12,9 @@ import org.martlet.common.mirror.MirrorFinding;
 /// @param changedThere what the destination has removed, or has in a later state
 /// @param problems what is missing there, differs, or could not be compared
 /// @param findings the first 100 of those
+/// @param leftOut what differs as the rules or the destination's settings ask
+/// @param outside the rows of `seen` whose names no rule concerns. They are not compared
+/// @param pages of the report, which names all further differences
 public record Verification(
     Instant started,
     boolean done,
@@ -18,7 +22,10 @@ public record Verification(
     long seen,
     long changedThere,
     long problems,
-    List<MirrorFinding> findings) {
+    List<MirrorFinding> findings,
+    @OrEmpty long leftOut,
+    @OrEmpty long outside,
+    @OrEmpty int pages) {
   static Verification of(MirrorWalk walk) {
     WalkProgress made = walk.progress();
     return new Verification(
@@ -28,6 +35,9 @@ public record Verification(
         made.seen(),
         made.changed(),
         made.problems(),
-        made.findings());
+        made.findings(),
+        made.reported().leftOut(),
+        made.reported().outside(),
+        made.reported().pages());
   }
 }

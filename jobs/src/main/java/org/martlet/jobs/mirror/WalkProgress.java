@@ -1,6 +1,8 @@
 package org.martlet.jobs.mirror;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.protocol.RowClocks;
 
@@ -10,6 +12,7 @@ import org.martlet.common.protocol.RowClocks;
 /// @param changed what it has sent; in a comparison, what the destination has changed or removed
 /// @param unlisted findings beyond the list
 /// @param findings what must be tried again; in a comparison, what differs
+/// @param report only in a comparison
 record WalkProgress(
     Phase phase,
     String name,
@@ -17,8 +20,10 @@ record WalkProgress(
     long seen,
     long changed,
     long unlisted,
-    List<MirrorFinding> findings) {
-  static final WalkProgress START = new WalkProgress(Phase.NEW, "", "", 0, 0, 0, List.of());
+    List<MirrorFinding> findings,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ReportProgress> report) {
+  static final WalkProgress START =
+      new WalkProgress(Phase.NEW, "", "", 0, 0, 0, List.of(), Optional.empty());
 
   enum Phase {
     NEW,
@@ -28,24 +33,34 @@ record WalkProgress(
   }
 
   WalkProgress in(Phase next) {
-    return new WalkProgress(next, name, version, seen, changed, unlisted, findings);
+    return new WalkProgress(next, name, version, seen, changed, unlisted, findings, report);
   }
 
-  WalkProgress past(List<RowClocks> page, long moreChanged) {
+  WalkProgress past(List<RowClocks> page) {
     return new WalkProgress(
         phase,
         page.getLast().name(),
         page.getLast().version().toString(),
         seen + page.size(),
-        changed + moreChanged,
+        changed,
         unlisted,
-        findings);
+        findings,
+        report);
+  }
+
+  WalkProgress with(long moreChanged, Optional<ReportProgress> next) {
+    return new WalkProgress(
+        phase, name, version, seen, changed + moreChanged, unlisted, findings, next);
+  }
+
+  ReportProgress reported() {
+    return report.orElse(ReportProgress.START);
   }
 
   WalkProgress with(List<MirrorFinding> all) {
     List<MirrorFinding> listed = all.stream().limit(MirrorFinding.MAX_LISTED).toList();
     return new WalkProgress(
-        phase, name, version, seen, changed, unlisted + all.size() - listed.size(), listed);
+        phase, name, version, seen, changed, unlisted + all.size() - listed.size(), listed, report);
   }
 
   long problems() {

@@ -1,10 +1,12 @@
 package org.martlet.jobs.mirror;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.martlet.common.json.Json;
+import org.martlet.common.mirror.Mirror;
 import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
@@ -22,6 +24,7 @@ import tools.jackson.databind.ObjectReader;
 /// - Threads: any; blocks.
 record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals, Timing clock) {
   private static final int ATTEMPTS = 10;
+  private static final Duration REPORTED = Duration.ofDays(30);
 
   /// A field that this release does not know may change what the walk means.
   private static final ObjectReader STRICT =
@@ -48,6 +51,19 @@ record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals,
     return walk(of, purpose)
         .update(
             ATTEMPTS, () -> Failure.unavailable("others keep changing the walk's record"), change);
+  }
+
+  /// The next comparison overwrites it.
+  void writePage(Mirror of, int number, FindingsPage page) throws InterruptedException {
+    objects.write(page(of, number), Json.bytes(page), Optional.of(clock.instant().plus(REPORTED)));
+  }
+
+  Optional<FindingsPage> readPage(Mirror of, int number) throws InterruptedException {
+    return objects.read(page(of, number)).map(stored -> Json.read(stored, FindingsPage.class));
+  }
+
+  private static String page(Mirror of, int number) {
+    return "report/" + of.id() + "/" + number;
   }
 
   /// Also of mirrors that have ended.

@@ -1,5 +1,6 @@
 package org.martlet.jobs.mirror;
 
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.martlet.jobs.Run;
 import org.martlet.jobs.mirror.WalkProgress.Phase;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
+import org.martlet.storageservice.mirror.Surplus;
 
 /// One turn at a walk. A row that fails holds up no other, but the walk does not end without it.
 ///
@@ -83,7 +85,13 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     switch (progress.phase()) {
       case NEW -> begin();
       case LISTING -> takePage();
-      case LISTED -> end();
+      case LISTED -> {
+        if (sends() || progress.reported().there().isEmpty()) {
+          end();
+        } else {
+          takeSurplus(progress.reported().there().get());
+        }
+      }
       case DONE -> {}
     }
   }
@@ -143,8 +151,43 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     }
     // What falls off the list cannot be compared again, so a lasting difference must be the cause.
     boolean beginsToOverflow = all.size() > MirrorFinding.MAX_LISTED && progress.unlisted() == 0;
-    progress = progress.past(page, batch.changed()).with(beginsToOverflow ? lasting(all) : all);
+    List<MirrorFinding> kept = beginsToOverflow ? lasting(all) : all;
+    Optional<ReportProgress> report = Optional.empty();
+    if (!sends()) {
+      long outside = page.stream().filter(row -> !tools.mirror().concerns(row.name())).count();
+      report = Optional.of(report(kept, batch, outside, progress.reported().there()));
+    }
+    progress = progress.past(page).with(batch.changed(), report).with(kept);
     waiting = Optional.empty();
+  }
+
+  private void takeSurplus(String after) throws SourceFault, InterruptedException {
+    tools.budget().pay(1, 0);
+    Surplus page = tools.sides().surplus(tools.bucket(), tools.mirror(), after);
+    if (page.next().equals(Optional.of(after))) {
+      throw new Obstacle("The listing of the destination does not advance.");
+    }
+    Batch batch = Batch.ofSurplus(tools, page);
+    progress =
+        progress.with(batch.changed(), Optional.of(report(List.of(), batch, 0, page.next())));
+    waiting = Optional.empty();
+  }
+
+  /// Stores the names for which the walk's own record has no room.
+  private ReportProgress report(
+      List<MirrorFinding> findings, Batch batch, long outside, Optional<String> there)
+      throws InterruptedException {
+    ReportProgress before = progress.reported();
+    int pages = before.pages();
+    List<MirrorFinding> named =
+        Stream.concat(findings.stream().skip(MirrorFinding.MAX_LISTED), batch.notes().stream())
+            .toList();
+    for (List<MirrorFinding> some : Lists.partition(named, MirrorFinding.MAX_LISTED)) {
+      store.writePage(tools.mirror(), pages++, new FindingsPage(some));
+    }
+    long notes = batch.notes().stream().filter(note -> !note.name().isEmpty()).count();
+    return new ReportProgress(
+        pages, before.leftOut() + notes - batch.changed(), before.outside() + outside, there);
   }
 
   /// The differences that remain when all has arrived that is on its way now.

@@ -1,10 +1,12 @@
 package org.martlet.jobs.mirror;
 
+import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.DoubleSupplier;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.peer.Budget;
@@ -38,6 +40,8 @@ final class Walker {
   private final Duration beat;
   private final DoubleSupplier share;
   private final Runner runner;
+  private final ConcurrentMap<Listed, Instant> probed =
+      CacheBuilder.newBuilder().maximumSize(100_000).<Listed, Instant>build().asMap();
 
   Walker(Sides sides, WalkStore store, Duration beat, DoubleSupplier share) {
     this.sides = sides;
@@ -70,12 +74,30 @@ final class Walker {
         .filter(MirrorWalk::isRunning)
         .flatMap(next -> turn(listed, mirror, Purpose.VERIFY, comparison, next))
         .ifPresent(due::add);
+    if (due.isEmpty() && isProbeDue(listed, now)) {
+      Turns.Task probe =
+          () -> {
+            new Probes(sides, store).ask(view.get());
+            return false;
+          };
+      due.add(new Work("probe/" + listed.name(), remoteOf(mirror), probe));
+    }
     return due;
   }
 
+  private boolean isProbeDue(Listed listed, Instant now) {
+    Instant last = probed.putIfAbsent(listed, now);
+    return last != null
+        && Duration.between(last, now).abs().compareTo(Probes.INTERVAL) >= 0
+        && probed.replace(listed, last, now);
+  }
+
   private Work work(Listed listed, Purpose purpose, Mirror mirror, Turns.Task task) {
-    String remote = mirror.target().remote() + "/" + mirror.target().cluster();
-    return new Work(store.walk(listed, purpose).name(), remote, task);
+    return new Work(store.walk(listed, purpose).name(), remoteOf(mirror), task);
+  }
+
+  private static String remoteOf(Mirror mirror) {
+    return mirror.target().remote() + "/" + mirror.target().cluster();
   }
 
   private Optional<Work> turn(

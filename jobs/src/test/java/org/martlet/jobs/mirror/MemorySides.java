@@ -28,6 +28,7 @@ import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 
 /// One bucket with one mirror, whose destination notes the names that it gets.
 final class MemorySides implements Sides {
@@ -42,6 +43,7 @@ final class MemorySides implements Sides {
   volatile Predicate<String> isDownAt = name -> false;
   volatile Timestamp heldThere = Timestamp.ZERO;
   volatile boolean isReleased;
+  volatile boolean isForgotten;
   volatile Optional<Instant> oldestQueued = Optional.empty();
 
   Mirror mirror() {
@@ -105,6 +107,18 @@ final class MemorySides implements Sides {
     return subject.version().isEmpty() || sent.contains(subject.name())
         ? Compared.EQUAL
         : new Compared(Compared.Kind.MISSING, "");
+  }
+
+  @Override
+  public Surplus surplus(ObjectPath bucket, Mirror mirror, String after) {
+    return new Surplus(List.of(), Optional.empty());
+  }
+
+  @Override
+  public void probe(ObjectPath bucket, Mirror mirror) throws SourceFault {
+    if (isForgotten) {
+      throw new SourceFault(SourceFault.Kind.REFUSED, "It does not know this mirror.");
+    }
   }
 
   @Override

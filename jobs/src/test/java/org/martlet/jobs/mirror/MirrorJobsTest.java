@@ -111,6 +111,17 @@ class MirrorJobsTest {
   }
 
   @Test
+  void anIdleMirrorFindsOutThatItsDestinationHasForgottenIt() throws Exception {
+    after(0);
+    String before = store.gaps().marks(sides.mirror());
+    after(1);
+    assertThat(store.gaps().marks(sides.mirror())).isEqualTo(before);
+    sides.isForgotten = true;
+    after(1);
+    assertThat(store.gaps().marks(sides.mirror())).isNotEqualTo(before);
+  }
+
+  @Test
   void theWeeklyWalkSkipsOldRowsButNotThoseWithLateClocks() throws Exception {
     after(0);
     sides.row("upload", OBJECT, daysAgo(1).toInstant());

@@ -76,10 +76,11 @@ class MirrorCommandsIT {
     assertThat(there.run(0, new MirrorCommand(), "status")).contains("main/old");
 
     there.s3("DELETE", "/old/a?versionId=" + first, "");
+    assertThat(mirror(0, "verify old --to far"))
+        .contains("a, version " + first, "4 compared, 0 missing or different, 1 changed");
     mirror(0, "resync old --yes");
     mirror(0, "status old --wait");
-    assertThat(mirror(0, "verify old --to far"))
-        .contains("4 compared, 0 missing or different, 1 changed");
+    assertThat(there.get("/old/a?versionId=" + first).body()).isEqualTo("one");
   }
 
   @Test

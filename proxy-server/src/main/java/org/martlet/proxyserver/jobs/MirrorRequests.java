@@ -7,6 +7,7 @@ import org.martlet.common.json.OrEmpty;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.control.cluster.AccountNames;
+import org.martlet.jobs.mirror.FindingsPage;
 import org.martlet.jobs.mirror.MirrorJobs;
 import org.martlet.jobs.mirror.MirrorReports.MirrorPage;
 import org.martlet.jobs.mirror.MirrorReports.MirrorsOfBucket;
@@ -64,6 +65,14 @@ public record MirrorRequests(MirrorJobs jobs, StorageService service, GivenNames
               "Shows the present or last comparison.")
           .with(OneMirror.class)
           .returns(Verification.class);
+  public static final Operation<PageOfReport, None, FindingsPage> REPORT =
+      Operation.read(
+              "getMirrorReport",
+              "GET " + MIRROR + "/verification/report",
+              Right.READER,
+              "Shows a page of the further differences that the comparison names. The first is 0.")
+          .with(PageOfReport.class)
+          .returns(FindingsPage.class);
   public static final Operation<OneMirror, None, None> RETRY =
       act("retry", "mirror:Retry", "Sends what is pending or has failed, by a walk.");
   public static final Operation<OneMirror, None, None> BREAK =
@@ -72,7 +81,7 @@ public record MirrorRequests(MirrorJobs jobs, StorageService service, GivenNames
       act(
           "resync",
           "mirror:Resync",
-          "Sends all that the destination lacks, also what it has removed long ago.");
+          "Sends all that the destination lacks, also what it has removed.");
   public static final Operation<OneMirror, None, None> DISMISS =
       Operation.change(
               "dismissMirror",
@@ -99,7 +108,13 @@ public record MirrorRequests(MirrorJobs jobs, StorageService service, GivenNames
     }
   }
 
-  public record OneMirror(String account, String bucket, String mirror) {}
+  public record OneMirror(String account, String bucket, String mirror) {
+    public PageOfReport page(int number) {
+      return new PageOfReport(account, bucket, mirror, number);
+    }
+  }
+
+  public record PageOfReport(String account, String bucket, String mirror, @OrEmpty int page) {}
 
   public record Removals(boolean accepted) {}
 
@@ -128,11 +143,23 @@ public record MirrorRequests(MirrorJobs jobs, StorageService service, GivenNames
                         () ->
                             new Failure(
                                 Failure.Kind.MISSING, "The mirror has not been verified yet."))),
+        REPORT.to(call -> report(call.parameters())),
         RETRY.to(call -> change(call, this::retry)),
         BREAK.to(call -> change(call, this::breakOff)),
         RESYNC.to(call -> change(call, this::resync)),
         DISMISS.to(this::dismiss),
         ACCEPT_REMOVALS.to(this::acceptRemovals));
+  }
+
+  private FindingsPage report(PageOfReport wanted) throws InterruptedException {
+    return on(
+            new OneMirror(wanted.account, wanted.bucket, wanted.mirror),
+            (bucket, mirror) -> jobs.reportPage(bucket, mirror, wanted.page))
+        .orElseThrow(
+            () ->
+                new Failure(
+                    Failure.Kind.MISSING,
+                    "The report has no such page. It is kept for 30 days, or until the next comparison."));
   }
 
   private None retry(ObjectPath bucket, Mirror mirror) throws InterruptedException {

@@ -14,7 +14,7 @@ import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
 
 /// The clocks of those imported versions whose date and id alone do not tell them, and of all that
-/// mirrors bring. The first pin of a version stays as long as its bucket: see [PinOwners].
+/// mirrors bring. A pin stays as long as its bucket: see [PinOwners].
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Imports".
 /// - Threads: any; blocks.
@@ -42,10 +42,23 @@ public record Pins(SmallObjects objects, PinOwners owners) {
     return read(mirrored(path, bucket, id));
   }
 
-  /// See [#add].
-  public Timestamp addMirrored(ObjectPath path, ContainerInfo bucket, String id, Timestamp clock)
+  /// Pins a version that a mirror brings.
+  ///
+  /// @param gone the clock of a removed version, whose pin it may take
+  /// @return false if another version has the pin
+  public boolean setMirrored(
+      ObjectPath path, ContainerInfo bucket, String id, Optional<Timestamp> gone, Timestamp clock)
       throws InterruptedException {
-    return create(path, mirrored(path, bucket, id), clock);
+    String name = mirrored(path, bucket, id);
+    Timestamp pinned = create(path, name, clock);
+    return pinned.equals(clock)
+        || (gone.equals(Optional.of(pinned))
+            && (objects.replace(name, Optional.of(bytes(pinned)), bytes(clock), Optional.empty())
+                || read(name).equals(Optional.of(clock))));
+  }
+
+  private static byte[] bytes(Timestamp clock) {
+    return clock.internal().getBytes(UTF_8);
   }
 
   private Optional<Timestamp> read(String name) throws InterruptedException {
@@ -55,8 +68,7 @@ public record Pins(SmallObjects objects, PinOwners owners) {
   private Timestamp create(ObjectPath path, String name, Timestamp clock)
       throws InterruptedException {
     owners.add(name.substring(0, name.indexOf('/')), path);
-    return objects.replace(
-            name, Optional.empty(), clock.internal().getBytes(UTF_8), Optional.empty())
+    return objects.replace(name, Optional.empty(), bytes(clock), Optional.empty())
         ? clock
         : read(name).orElseThrow(() -> new Failure(Failure.Plain.RIVAL));
   }

@@ -7,10 +7,11 @@ public record Compared(Kind kind, String detail) {
   public static final Compared EQUAL = new Compared(Kind.EQUAL, "");
 
   public enum Kind {
-    /// Also if no rule wants it there.
     EQUAL,
     /// The destination has removed it, or has a later state. Sending changes nothing.
     CHANGED_THERE,
+    /// It differs, as the rules or the destination's settings ask.
+    LEFT_OUT,
     MISSING,
     DIFFERENT
   }

@@ -32,6 +32,14 @@ public interface Destination {
   /// Gives the destination the state that a majority shows now.
   Sent send(Caller caller, Subject subject) throws SourceFault, InterruptedException;
 
-  /// Changes nothing.
+  /// Changes nothing that clients have written.
   Compared compare(Caller caller, Subject subject) throws SourceFault, InterruptedException;
+
+  /// Goes through one page of what the destination lists.
+  ///
+  /// @param after empty, or the [Surplus#next] of the previous page
+  default Surplus surplus(Caller caller, ObjectPath bucket, Mirror mirror, String after)
+      throws SourceFault, InterruptedException {
+    return Surplus.unasked("This kind of destination is not listed.");
+  }
 }

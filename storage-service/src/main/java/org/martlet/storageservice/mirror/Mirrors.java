@@ -276,7 +276,7 @@ public final class Mirrors {
   }
 
   /// Lets a mirror forget what it has sent, and to which bucket of that name. A walk then sends all
-  /// again, also what the destination has removed and forgotten.
+  /// again, also what the destination has removed.
   @CanIgnoreReturnValue
   public Mirror resync(Caller caller, ObjectPath bucket, Mirror mirror)
       throws SourceFault, InterruptedException {

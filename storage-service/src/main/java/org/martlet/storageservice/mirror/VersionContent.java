@@ -118,6 +118,29 @@ public record VersionContent(
     return requireNonNull(registers.get(kind));
   }
 
+  /// The same for a body with another clock. What was set later keeps its own.
+  public VersionContent redated(Timestamp from, Timestamp to) {
+    return new VersionContent(
+        payload,
+        link,
+        sealing,
+        modified.ticks() == from.ticks() ? Timestamp.ofTicks(to.ticks()) : modified,
+        metadata,
+        Maps.transformValues(
+            registers, set -> set.clock().equals(from) ? new Stamped(to, set.value()) : set));
+  }
+
+  /// The same with clocks that lose against all that a destination has.
+  public VersionContent undated() {
+    return new VersionContent(
+        payload,
+        link,
+        sealing,
+        Timestamp.ZERO,
+        metadata,
+        Maps.transformValues(registers, set -> new Stamped(Timestamp.ZERO, set.value())));
+  }
+
   /// The metadata as attributes.
   public Headers fields() {
     Headers fields = new Headers();

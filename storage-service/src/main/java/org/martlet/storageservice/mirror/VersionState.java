@@ -43,9 +43,15 @@ public record VersionState(
           head.foreignId().orElse(""),
           Optional.of(VersionContent.of(head, encryption)));
     }
+    return new VersionState(kindOf(head), version.moment(), head.data(), "", Optional.empty());
+  }
+
+  public static Kind kindOf(ObjectHead head) {
+    if (head.isLive()) {
+      return Kind.BODY;
+    }
     Kind ended = head.isKnown() ? Kind.REMOVED : Kind.NONE;
-    return new VersionState(
-        head.isMarker() ? Kind.MARKER : ended, version.moment(), head.data(), "", Optional.empty());
+    return head.isMarker() ? Kind.MARKER : ended;
   }
 
   public static VersionState marker(Timestamp moment, Timestamp clock) {

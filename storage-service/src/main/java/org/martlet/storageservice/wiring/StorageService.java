@@ -70,6 +70,7 @@ import org.martlet.storageservice.mirror.martlet.ReplicaStore;
 import org.martlet.storageservice.mirror.s3.S3Destination;
 import org.martlet.storageservice.object.BodyPolicies;
 import org.martlet.storageservice.object.Coding;
+import org.martlet.storageservice.object.EarlierChoices;
 import org.martlet.storageservice.object.LostWrites;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
@@ -307,7 +308,14 @@ public record StorageService(
   /// Takes what the mirrors of Martlets send.
   public Receiver receiver() {
     return new Receiver(
-        new ReplicaStore(containers, layers, uploads, copies().pins(), foreignIds(), own.clock()),
+        new ReplicaStore(
+            containers,
+            layers,
+            uploads,
+            copies().pins(),
+            foreignIds(),
+            own.in(EarlierChoices.ACCOUNT, EarlierChoices.CONTAINER, EarlierChoices.MAX_BYTES),
+            own.clock()),
         inflows());
   }
 

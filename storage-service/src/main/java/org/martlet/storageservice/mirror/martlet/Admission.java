@@ -78,7 +78,7 @@ record Admission(
     return ObjectPath.object(bucket.account(), String.valueOf(bucket.container()), name);
   }
 
-  private static boolean isName(String name) {
+  static boolean isName(String name) {
     return !name.isEmpty()
         && name.indexOf('\0') < 0
         && StandardCharsets.UTF_8.newEncoder().canEncode(name)

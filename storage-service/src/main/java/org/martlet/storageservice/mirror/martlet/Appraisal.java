@@ -5,30 +5,60 @@ import java.util.Optional;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.VersionState;
 
 /// Holds an admitted offer against the records here. It changes nothing.
 ///
+/// @param offered the version as its source knows it
+/// @param offer in terms of the records here
+/// @param head of its record, at the beginning
 /// @param consents whether the bucket accepts removals
-/// @param life when the last bucket of this name was deleted
 record Appraisal(
-    NameRecords records, Offer offer, boolean consents, Timestamp life, InstantSource clock) {
+    NameRecords records,
+    NamePast past,
+    Identity offered,
+    Offer offer,
+    ObjectHead head,
+    boolean consents,
+    InstantSource clock) {
+  /// @param life when the last bucket of this name was deleted
+  static Appraisal of(
+      NameRecords records,
+      NamePast past,
+      Offer sent,
+      boolean consents,
+      Timestamp life,
+      InstantSource clock)
+      throws InterruptedException {
+    var placement = new Placement(records, past, sent.terms(), life);
+    Placement.Placed placed = placement.place(sent.state());
+    Offer offer = sent.with(placed.state());
+    if (sent.hiddenBy().isPresent()) {
+      offer = offer.behind(placement.place(sent.hiddenBy().get()).state());
+    }
+    return new Appraisal(
+        records, past, Identity.of(sent.state()), offer, placed.head(), consents, clock);
+  }
+
   /// @param mustBeCurrent whether to compare which version is current, in place of the version
   Receipt compare(boolean mustBeCurrent) throws InterruptedException {
     if (!mustBeCurrent) {
-      Plan plan = plan(look(version()));
+      Plan plan = plan(head);
       return plan.steps().contains(Plan.Step.CREATE)
           ? new Receipt(Receipt.Kind.NEEDS_BODY, "")
           : plan.receipt();
     }
     ObjectHead current = records.lookForCopy(Optional.empty());
+    return verdict(current).with(shown(current));
+  }
+
+  /// All that a source of an earlier release understands.
+  private Receipt verdict(ObjectHead current) {
     boolean isSame =
         current.isLive() ? current.version().equals(version()) : offer.state().content().isEmpty();
-    ObjectHead own = isSame ? current : look(version());
     // A version that is not here has a finding of its own.
-    if (isSame || !(own.isLive() || own.isMarker())) {
+    if (isSame || !Sighting.exists(head)) {
       return Receipt.SAME;
     }
     boolean isBehind =
@@ -42,24 +72,25 @@ record Appraisal(
             : "A delete marker hides it at the destination.");
   }
 
-  Plan plan(ObjectHead head) throws InterruptedException {
-    VersionState here = records.describe(version(), head);
-    Plan plan = Plan.of(offer, here, consents, clock.instant());
-    if (plan.receipt().kind() == Receipt.Kind.AHEAD
-        && !here.exists()
-        && !here.clock().isAfter(life)) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "An earlier bucket of the destination's name has left a tombstone for this version. Replicate to a bucket with another name.");
+  Shown shown(ObjectHead current) throws InterruptedException {
+    Optional<Identity> identity = Optional.empty();
+    if (Sighting.exists(current)) {
+      String foreignId =
+          current.isMarker()
+              ? records.describe(current.version(), current).foreignId()
+              : current.foreignId().orElse("");
+      identity =
+          Optional.of(
+              new Identity(current.version().moment(), VersionState.placeOf(current), foreignId));
     }
-    return plan;
+    return new Shown(identity, current.isLive(), current.madeCurrent(), VersionState.kindOf(head));
+  }
+
+  Plan plan(ObjectHead now) throws InterruptedException {
+    return Plan.of(offer, records.describe(version(), now), consents, clock.instant());
   }
 
   private VersionId version() {
     return offer.state().version();
-  }
-
-  private ObjectHead look(VersionId version) throws InterruptedException {
-    return records.lookForCopy(Optional.of(version));
   }
 }

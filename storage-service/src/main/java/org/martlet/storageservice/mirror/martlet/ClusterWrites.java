@@ -1,7 +1,6 @@
 package org.martlet.storageservice.mirror.martlet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,13 +26,13 @@ import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.container.SharedMemory;
-import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.mirror.LocalVersions;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.Choice;
 import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.ObjectLayer;
@@ -145,12 +144,31 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
   /// Makes sure that the ids of a new version lead to no other one, which could then not be read
   /// any more.
   private void reserveId(VersionState state) throws InterruptedException {
-    String own = state.version().toString();
-    Admission.must(store.ids().resolve(path, own).equals(own), "id");
-    String old = state.foreignId();
-    if (old.isEmpty()) {
-      return;
+    holderOf(state.version().toString(), state.version(), "id");
+    if (!state.foreignId().isEmpty()) {
+      pin(state.foreignId(), state.version());
     }
+  }
+
+  @Override
+  public void alias(VersionId there, VersionId here) throws InterruptedException {
+    pin(there.toString(), here);
+  }
+
+  /// An id is taken only from a version that is gone.
+  @CanIgnoreReturnValue
+  private Optional<VersionId> holderOf(String id, VersionId version, String what)
+      throws InterruptedException {
+    Optional<VersionId> holder = new ClusterPast(store, caller, path).named(id);
+    Admission.must(
+        holder.stream().allMatch(version::equals)
+            || !Sighting.exists(foreign().lookSettled(caller, path, holder)),
+        what);
+    return holder;
+  }
+
+  private void pin(String id, VersionId version) throws InterruptedException {
+    Optional<VersionId> holder = holderOf(id, version, "old id");
     if (settings().header(ListingAttributes.MIRRORED_IDS) == null) {
       store
           .containers()
@@ -158,12 +176,15 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
               new FollowUp(caller), bucket(), Headers.of(ListingAttributes.MIRRORED_IDS, "True"));
     }
     Admission.must(
-        List.of(own, old, ForeignIds.UNKNOWN).contains(store.ids().resolve(path, old))
-            && store
-                .pins()
-                .addMirrored(path, settings(), old, state.moment())
-                .equals(state.moment()),
+        store
+            .pins()
+            .setMirrored(path, settings(), id, holder.map(VersionId::moment), version.moment()),
         "old id");
+  }
+
+  @Override
+  public void remember(Choice earlier) throws InterruptedException {
+    store.choicesOf(path).add(String.valueOf(path.object()), earlier);
   }
 
   private void allow(Stamped acl) throws InterruptedException {

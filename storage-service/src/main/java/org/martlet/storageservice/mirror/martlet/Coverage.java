@@ -60,15 +60,30 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
     if (!isGoingBack()) {
       return subject.ruleFor(head).map(rule -> terms(rule, !hasArrived()));
     }
-    return mirror()
-        .ruleFor(subject.name(), TagText.parse(head.register(Register.TAGS)))
-        .filter(rule -> rule.has(MirrorRule.Option.REPLICA_CHANGES))
-        .map(rule -> terms(rule, false));
+    return ownRule().map(rule -> terms(rule, false));
   }
 
-  private static Offer.Terms terms(MirrorRule rule, boolean creates) {
+  private Optional<MirrorRule> ownRule() {
+    return mirror().ruleFor(subject.name(), TagText.parse(head.register(Register.TAGS)));
+  }
+
+  private boolean has(MirrorRule.Option option) {
+    return ownRule().filter(rule -> rule.has(option)).isPresent();
+  }
+
+  /// A resync brings versions back until its walk has ended.
+  private Offer.Terms terms(MirrorRule rule, boolean creates) {
     return new Offer.Terms(
-        creates, rule.has(MirrorRule.Option.REMOVALS), rule.storageClass(), rule.kmsKey());
+        creates,
+        rule.has(MirrorRule.Option.REMOVALS),
+        rule.storageClass(),
+        rule.kmsKey(),
+        creates && mirror().round() > 0 && mirror().completeUntil().equals(Timestamp.ZERO));
+  }
+
+  /// Whether it is a replica whose changes must not reach its source.
+  boolean withholdsChanges() {
+    return isGoingBack() && !has(MirrorRule.Option.REPLICA_CHANGES);
   }
 
   private boolean isFromThere() {
@@ -79,8 +94,9 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
 
   /// Whether only its changes travel. After a resync, a replica is offered whole to its source,
   /// once.
-  private boolean isGoingBack() {
-    return isFromThere()
+  boolean isGoingBack() {
+    return head.isLive()
+        && isFromThere()
         && (mirror().round() == 0 || hasArrived() || subject.ruleFor(head).isEmpty());
   }
 
@@ -90,10 +106,12 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
       return false;
     }
     boolean isAsItCame =
-        isGoingBack()
-            && head.metadata().ticks() == head.data().ticks()
+        head.metadata().ticks() == head.data().ticks()
             && Register.OF_CLIENTS.stream().allMatch(this::isAsItCame);
-    return isAsItCame || note().equals(Optional.of(note(SentNote.Result.SENT)));
+    // Its tombstone will not have the id, so the destination must learn of this record before.
+    boolean isKnownThere = head.foreignId().isEmpty() || !has(MirrorRule.Option.REMOVALS);
+    return (isGoingBack() && isKnownThere && (isAsItCame || withholdsChanges()))
+        || note().equals(Optional.of(note(SentNote.Result.SENT)));
   }
 
   private boolean isAsItCame(Register kind) {
@@ -117,7 +135,12 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
           default -> SentNote.Result.SENT;
         };
     return Optional.of(note(result))
-        .filter(next -> head.isLive() && !note().equals(Optional.of(next)));
+        .filter(next -> head.isLive() && !withholdsChanges() && !note().equals(Optional.of(next)));
+  }
+
+  /// For a version that the destination has had, and lacks.
+  Optional<SentNote> noteOfLoss() {
+    return hasArrived() ? noteAfter(new Receipt(Receipt.Kind.PARTLY, "")) : Optional.empty();
   }
 
   private boolean hasArrived() {

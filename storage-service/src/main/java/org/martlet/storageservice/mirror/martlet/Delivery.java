@@ -1,25 +1,24 @@
 package org.martlet.storageservice.mirror.martlet;
 
-import java.time.InstantSource;
 import java.util.Optional;
 import org.martlet.common.http.Body;
+import org.martlet.common.lifecycle.Days;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.SentNote;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
-import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
-import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.Choice;
 
-/// Sends or compares one [Subject]: decides whether the rules want it at the destination, offers
+/// Sends one [Subject]: decides whether the rules want it at the destination, offers
 /// its state, and notes the result.
 ///
 /// - Cost: a new version of up to [#EAGER] bytes takes one round trip; one that is `COMPLETED`,
@@ -32,36 +31,44 @@ final class Delivery {
   /// The most versions that one removal of a delete marker removes first. Another attempt goes on.
   private static final int MAX_BEHIND = 100;
 
-  private static final String CUSTOMER_KEY =
+  static final String CUSTOMER_KEY =
       "It is encrypted with a customer-provided key (SSE-C), which the cluster does not have.";
+  static final String GONE_THERE =
+      "The destination no longer has the version that is current here. 'martlet mirror resync' sends it again.";
 
+  private final Sighting here;
   private final NameRecords records;
-  private final Channel channel;
-  private final InstantSource clock;
-  private final ContainerInfo bucket;
-  private final Timestamp lookedAt;
   private final ObjectHead current;
+  private final Channel channel;
   private long bytes;
+  private boolean isConverging;
 
-  /// Reads the name's current version.
-  Delivery(NameRecords records, Channel channel, ContainerInfo bucket, InstantSource clock)
-      throws InterruptedException {
-    this.records = records;
+  Delivery(Sighting here, Channel channel) {
+    this.here = here;
+    this.records = here.records();
+    this.current = here.current();
     this.channel = channel;
-    this.clock = clock;
-    this.bucket = bucket;
-    this.lookedAt = Timestamp.of(clock.instant());
-    this.current = records.look(Optional.empty());
   }
 
   Sent send(Subject subject) throws SourceFault, InterruptedException {
     if (subject.version().isEmpty()) {
-      return choice(subject);
+      return worse(choice(subject), earlierChoices(subject));
     }
-    ObjectHead head = look(subject.version().get());
-    Sent sent = send(subject, head, Timestamp.ZERO);
+    Identity.Twin own = here.find(subject.version().get());
+    if (!own.version().equals(subject.version().get())) {
+      return Sent.NOTHING;
+    }
+    Sent sent = send(subject, own.head(), Timestamp.ZERO);
+    if (own.exists()) {
+      // No note tells whether its source still has a replica.
+      boolean isInDoubt =
+          !subject.isQueued()
+              && own.version().equals(current.version())
+              && here.coverage(subject, current).isGoingBack();
+      return isInDoubt ? worse(sent, converge(subject, true, Optional.empty())) : sent;
+    }
     // A removal can bring a choice into force again.
-    return head.isLive() || head.isMarker() ? sent : worse(sent, choice(subject));
+    return worse(worse(sent, choice(subject)), afterRemoval(subject, own, sent));
   }
 
   private static Sent worse(Sent one, Sent other) {
@@ -69,28 +76,106 @@ final class Delivery {
   }
 
   private Sent choice(Subject subject) throws SourceFault, InterruptedException {
-    return isChosen(subject)
+    return here.isChosen(subject)
         ? send(subject.of(current.version(), true), current, current.madeCurrent())
         : Sent.NOTHING;
   }
 
-  private boolean isChosen(Subject subject) {
-    Timestamp at = current.madeCurrent();
-    return at.isAfter(VersionState.placeOf(current))
-        && (subject.ruleAt(at).isPresent()
-            || (current.isLive() && subject.ruleFor(current).isPresent()));
+  /// A restore at the destination needs them. The newest goes first, so no other comes into force.
+  private Sent earlierChoices(Subject subject) throws SourceFault, InterruptedException {
+    Sent sent = Sent.NOTHING;
+    for (Choice past : here.past().choices().reversed()) {
+      boolean isSent = here.isChosen(subject) && !current.madeCurrent().isAfter(past.at());
+      if (!isSent && subject.ruleAt(past.at()).isPresent()) {
+        Identity.Twin chosen = here.find(new VersionId(past.version()));
+        if (chosen.exists()) {
+          sent = worse(sent, send(subject.of(chosen.version(), true), chosen.head(), past.at()));
+        }
+      }
+    }
+    return sent;
+  }
+
+  /// Lifecycle rules, which date their removals at midnight, never uncover a version.
+  private Sent afterRemoval(Subject subject, Identity.Twin removed, Sent removal)
+      throws SourceFault, InterruptedException {
+    Timestamp at = removed.head().isKnown() ? removed.head().data() : here.lookedAt();
+    Timestamp place = VersionState.placeOf(current);
+    if (!Sighting.exists(current) || !at.isAfter(place) || at.equals(Days.begin(Days.of(at)))) {
+      return Sent.NOTHING;
+    }
+    boolean uncovers =
+        removed.version().moment().isAfter(place)
+            && at.isAfter(here.bucket().life())
+            && subject.ruleAt(at).isPresent();
+    boolean isKept =
+        removal.kind() == Sent.Kind.REFUSED
+            || here.coverage(subject, removed.head()).terms().isEmpty();
+    return converge(
+        subject,
+        uncovers,
+        Optional.of(Divergence.standIn(at))
+            .filter(any -> uncovers && isKept && removed.head().isKnown()));
+  }
+
+  /// Has the destination show what is current here, unless somebody has changed the name there.
+  ///
+  /// @param isNeeded whether the destination must have the current version, however old that is
+  /// @param guard the clock of a stand-in that keeps a late copy of the subject from being current
+  private Sent converge(Subject subject, boolean isNeeded, Optional<Timestamp> guard)
+      throws SourceFault, InterruptedException {
+    Subject own = subject.of(current.version(), isNeeded);
+    Offer.Terms terms = here.coverage(own, current).terms().orElse(null);
+    if (isConverging || terms == null || !Sighting.exists(current)) {
+      return Sent.NOTHING;
+    }
+    isConverging = true;
+    Receipt receipt = here.askForCurrent(channel, subject, terms);
+    Shown there = receipt.shown().orElse(null);
+    if (there == null) {
+      return guard.isPresent() && receipt.kind() == Receipt.Kind.AHEAD
+          ? Sent.refused(receipt.text() + " Upgrade it, so that it follows a removal.")
+          : Sent.NOTHING;
+    }
+    Divergence found = Divergence.of(here, there, subject.version());
+    boolean isGone =
+        there.lacksOffered() && !(terms.creates() && there.offered() == VersionState.Kind.NONE);
+    Optional<Timestamp> standIn =
+        switch (found.kind()) {
+          case OWN -> Optional.empty();
+          case STALE -> Optional.of(found.standIn());
+          case NONE, BEHIND -> guard.filter(at -> at.isAfter(there.since()));
+        };
+    if (isGone) {
+      boolean isMissed =
+          found.kind() == Divergence.Kind.STALE
+              || (found.kind() == Divergence.Kind.BEHIND && isNeeded);
+      return isMissed ? Sent.refused(GONE_THERE) : Sent.NOTHING;
+    }
+    if (standIn.isEmpty()) {
+      return Sent.NOTHING;
+    }
+    Sent sent = send(own, current, standIn.get());
+    // A version with an earlier clock may have been written meanwhile, and arrived first.
+    if (!records.look(Optional.empty()).version().equals(current.version())) {
+      throw changed();
+    }
+    return sent;
   }
 
   private Sent send(Subject subject, ObjectHead head, Timestamp chosenAt)
       throws SourceFault, InterruptedException {
-    var coverage = new Coverage(subject, head, bucket);
+    Coverage coverage = here.coverage(subject, head);
     Optional<Offer.Terms> terms = coverage.terms();
     if (terms.isEmpty() || (coverage.isSettled() && chosenAt.equals(Timestamp.ZERO))) {
       return Sent.NOTHING;
     }
     Receipt receipt;
     try {
-      Offer offer = offer(subject, head, terms.get(), chosenAt);
+      Offer offer = here.offer(subject, head, terms.get(), chosenAt);
+      if (coverage.withholdsChanges()) {
+        offer = offer.with(offer.state().with(offer.content().undated()));
+      }
       receipt = head.isLive() ? body(offer, coverage.isUntried()) : bodiless(subject, offer);
     } catch (KeyFailure key) {
       if (key.reason() != KeyFailure.Reason.LOST) {
@@ -105,6 +190,11 @@ final class Delivery {
           case PARTLY, REFUSED -> Sent.refused(receipt.text());
           case NEEDS_BODY, HIDES, LATER -> throw nonsense();
         };
+    // Before the note, so that another attempt does it again.
+    Optional<Identity> shown = receipt.shown().flatMap(Shown::current);
+    if (shown.isPresent() && !shown.get().moment().equals(current.version().moment())) {
+      sent = worse(sent, converge(subject, false, Optional.empty()));
+    }
     Optional<SentNote> note = coverage.noteAfter(receipt);
     if (note.isPresent()) {
       note(subject.mirror(), head, note.get());
@@ -121,26 +211,17 @@ final class Delivery {
     }
   }
 
-  private Offer offer(Subject subject, ObjectHead head, Offer.Terms terms, Timestamp chosenAt)
-      throws InterruptedException {
-    boolean isHidden =
-        head.isLive()
-            && current.isMarker()
-            && VersionState.placeOf(current).isAfter(head.data())
-            && subject.sends(current);
-    return new Offer(
-        subject.name(),
-        records.describe(subject.version().orElseThrow(), head),
-        terms,
-        isHidden ? Optional.of(records.describe(current.version(), current)) : Optional.empty(),
-        chosenAt,
-        Optional.empty(),
-        lookedAt);
+  static boolean hasCustomerKey(Offer offer) {
+    return offer
+        .state()
+        .content()
+        .filter(content -> content.sealing() == VersionContent.Sealing.CUSTOMER_KEY)
+        .isPresent();
   }
 
   private Receipt body(Offer offer, boolean isLikelyNew) throws SourceFault, InterruptedException {
     VersionContent.Payload payload = offer.content().payload();
-    if (offer.content().sealing() == VersionContent.Sealing.CUSTOMER_KEY) {
+    if (hasCustomerKey(offer)) {
       return new Receipt(Receipt.Kind.REFUSED, CUSTOMER_KEY);
     }
     if (!isLikelyNew || payload.form() != VersionContent.Form.WHOLE || payload.size() > EAGER) {
@@ -151,7 +232,7 @@ final class Delivery {
     }
     if (payload.form() == VersionContent.Form.PARTS) {
       bytes = payload.size();
-      return new SentParts(records, channel, offer, clock).send();
+      return new SentParts(records, channel, offer, here.clock()).send();
     }
     Body body = records.open(offer.state().version());
     bytes = body.length();
@@ -167,7 +248,7 @@ final class Delivery {
             Failure.Kind.RIVAL, "The delete marker waits for the removal of older versions.");
       }
       VersionId below = versionIn(receipt);
-      ObjectHead head = look(below);
+      ObjectHead head = here.find(below).head();
       if (head.isLive() || (!head.isKnown() && current.isLive())) {
         Receipt cover = sendCurrentMarker(subject);
         if (cover.kind() == Receipt.Kind.REFUSED) {
@@ -197,19 +278,22 @@ final class Delivery {
       return Receipt.SAME;
     }
     Subject marker = removed.of(head.version(), false);
-    Optional<Offer.Terms> terms = new Coverage(marker, head, bucket).terms();
+    Optional<Offer.Terms> terms = here.coverage(marker, head).terms();
     return terms.isPresent()
-        ? channel.ask(new Message.Apply(offer(marker, head, terms.get(), Timestamp.ZERO), false))
+        ? channel.ask(
+            new Message.Apply(here.offer(marker, head, terms.get(), Timestamp.ZERO), false))
         : Receipt.SAME;
   }
 
   private boolean isRemovedThere(Subject subject, ObjectHead head, Offer.Terms terms)
       throws SourceFault, InterruptedException {
-    if (new Coverage(subject, head, bucket).terms().isEmpty()) {
+    if (here.coverage(subject, head).terms().isEmpty()) {
       return false;
     }
     Receipt.Kind answer =
-        channel.ask(new Message.Apply(offer(subject, head, terms, Timestamp.ZERO), false)).kind();
+        channel
+            .ask(new Message.Apply(here.offer(subject, head, terms, Timestamp.ZERO), false))
+            .kind();
     return answer == Receipt.Kind.CHANGED || answer == Receipt.Kind.SAME;
   }
 
@@ -219,49 +303,6 @@ final class Delivery {
     } catch (IllegalArgumentException e) {
       throw nonsense();
     }
-  }
-
-  Compared compare(Subject asked) throws SourceFault, InterruptedException {
-    boolean isOfName = asked.version().isEmpty();
-    Subject subject = isOfName ? asked.of(current.version(), false) : asked;
-    ObjectHead head = look(subject.version().orElseThrow());
-    Optional<Offer.Terms> terms = new Coverage(subject, head, bucket).terms();
-    if (terms.isEmpty() || (isOfName && !head.isLive() && !head.isMarker())) {
-      return Compared.EQUAL;
-    }
-    Offer offer =
-        offer(
-            subject,
-            head,
-            terms.get(),
-            isOfName && isChosen(subject) ? current.madeCurrent() : Timestamp.ZERO);
-    if (offer
-        .state()
-        .content()
-        .filter(content -> content.sealing() == VersionContent.Sealing.CUSTOMER_KEY)
-        .isPresent()) {
-      return isOfName ? Compared.EQUAL : new Compared(Compared.Kind.MISSING, CUSTOMER_KEY);
-    }
-    Receipt receipt = channel.ask(new Message.Compare(offer, isOfName));
-    return switch (receipt.kind()) {
-      case SAME -> Compared.EQUAL;
-      case AHEAD -> new Compared(Compared.Kind.CHANGED_THERE, receipt.text());
-      case NEEDS_BODY -> new Compared(Compared.Kind.MISSING, "");
-      case ABSENT ->
-          new Compared(
-              Compared.Kind.MISSING, "The destination has had it. Only a resync sends it again.");
-      case CHANGED, PARTLY, REFUSED ->
-          new Compared(
-              Compared.Kind.DIFFERENT,
-              receipt.text().isEmpty() ? "A change or removal has not arrived." : receipt.text());
-      case HIDES, LATER -> throw nonsense();
-    };
-  }
-
-  private ObjectHead look(VersionId version) throws InterruptedException {
-    boolean isCurrent =
-        (current.isLive() || current.isMarker()) && current.version().equals(version);
-    return isCurrent ? current : records.look(Optional.of(version));
   }
 
   static Failure changed() {

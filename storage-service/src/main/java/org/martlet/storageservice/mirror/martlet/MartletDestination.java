@@ -2,15 +2,20 @@ package org.martlet.storageservice.mirror.martlet;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import java.util.List;
+import java.util.Optional;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Destination;
@@ -18,6 +23,7 @@ import org.martlet.storageservice.mirror.LocalVersions;
 import org.martlet.storageservice.mirror.Peer;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import tools.jackson.core.JacksonException;
 
@@ -26,6 +32,7 @@ import tools.jackson.core.JacksonException;
 /// @param local this cluster
 public record MartletDestination(Receiver local, Peer.Directory peers) implements Destination {
   private static final int MAX_TEXT = 400;
+  private static final int AT_ONCE = 16;
 
   @Override
   public String open(Caller caller, ObjectPath bucket, Mirror mirror)
@@ -70,13 +77,13 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
 
   @Override
   public Sent send(Caller caller, Subject subject) throws SourceFault, InterruptedException {
-    return delivery(caller, subject).send(subject);
+    return new Delivery(sighting(caller, subject), channel(caller, subject)).send(subject);
   }
 
   @Override
   public Compared compare(Caller caller, Subject subject) throws SourceFault, InterruptedException {
     try {
-      return delivery(caller, subject).compare(subject);
+      return inquiry(caller, subject).compare(subject);
     } catch (KeyFailure key) {
       if (key.reason() != KeyFailure.Reason.LOST) {
         throw key;
@@ -85,13 +92,69 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
     }
   }
 
-  private Delivery delivery(Caller caller, Subject subject) throws InterruptedException {
+  @Override
+  public Surplus surplus(Caller caller, ObjectPath bucket, Mirror mirror, String after)
+      throws SourceFault, InterruptedException {
+    List<String> place = Splitter.on(' ').limit(2).splitToList(after.isEmpty() ? "0 " : after);
+    Receipt page;
+    try {
+      page =
+          channel(caller, bucket, mirror)
+              .ask(new Message.Versions(place.getLast(), Timestamp.parse(place.getFirst())));
+    } catch (SourceFault fault) {
+      // So answers an earlier release.
+      if (fault.kind() == SourceFault.Kind.UNAVAILABLE) {
+        throw fault;
+      }
+      return Surplus.unasked(String.valueOf(fault.getMessage()));
+    }
+    if (page.kind() != Receipt.Kind.SAME) {
+      return Surplus.unasked(page.text());
+    }
+    if (page.listed().stream().anyMatch(row -> !Admission.isName(row.name()))) {
+      throw Delivery.nonsense();
+    }
+    return new Surplus(
+        FewAtOnce.found(
+            page.listed().stream().filter(row -> mirror.concerns(row.name())).toList(),
+            AT_ONCE,
+            row -> surplus(caller, bucket, mirror, row)),
+        page.listed().reversed().stream()
+            .findFirst()
+            .map(last -> last.version().moment() + " " + last.name()));
+  }
+
+  private Optional<Surplus.Found> surplus(
+      Caller caller, ObjectPath bucket, Mirror mirror, Receipt.Listed row)
+      throws InterruptedException {
+    var path = new ObjectPath(bucket.account(), bucket.container(), row.name());
+    var subject = new Subject(mirror, path, Optional.empty(), false);
+    String id = row.version().foreignId();
+    return Optional.of(inquiry(caller, subject).listed(subject, row.version()))
+        .filter(found -> found.kind() != Compared.Kind.EQUAL)
+        .map(
+            found ->
+                new Surplus.Found(
+                    row.name(),
+                    id.isEmpty() ? new VersionId(row.version().moment()).toString() : id,
+                    found));
+  }
+
+  private Inquiry inquiry(Caller caller, Subject subject) throws InterruptedException {
+    return new Inquiry(sighting(caller, subject), channel(caller, subject));
+  }
+
+  private Sighting sighting(Caller caller, Subject subject) throws InterruptedException {
     ReplicaStore store = local.store();
-    return new Delivery(
+    return Sighting.of(
         new LocalVersions(store.layers().foreign(), store.containers(), caller, subject.path()),
-        channel(caller, subject.bucket(), subject.mirror()),
+        new ClusterPast(store, caller, subject.path()),
         store.containers().info(subject.path()),
         store.clock());
+  }
+
+  private Channel channel(Caller caller, Subject subject) {
+    return channel(caller, subject.bucket(), subject.mirror());
   }
 
   private Channel channel(Caller caller, ObjectPath bucket, Mirror mirror) {
@@ -107,7 +170,9 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
         return new Receipt(
             receipt.kind(),
             CharMatcher.javaIsoControl()
-                .replaceFrom(Ascii.truncate(receipt.text(), MAX_TEXT, "..."), ' '));
+                .replaceFrom(Ascii.truncate(receipt.text(), MAX_TEXT, "..."), ' '),
+            receipt.shown(),
+            receipt.listed());
       } catch (JacksonException e) {
         throw Delivery.nonsense();
       }

@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.martlet.common.model.Timestamp;
+import org.martlet.storageservice.mirror.martlet.Message.Versions;
 
 /// What a source says to a destination, in JSON. The answer is a [Receipt].
 ///
@@ -22,6 +23,7 @@ record Message(String mirror, String account, String bucket, Ask ask) {
     @JsonSubTypes.Type(value = Release.class, name = "release"),
     @JsonSubTypes.Type(value = Apply.class, name = "apply"),
     @JsonSubTypes.Type(value = Compare.class, name = "compare"),
+    @JsonSubTypes.Type(value = Versions.class, name = "versions"),
     @JsonSubTypes.Type(value = Begin.class, name = "begin"),
     @JsonSubTypes.Type(value = PutPart.class, name = "put_part"),
     @JsonSubTypes.Type(value = Complete.class, name = "complete"),
@@ -43,6 +45,9 @@ record Message(String mirror, String account, String bucket, Ask ask) {
 
   /// @param current whether the version must also be the current one
   record Compare(Offer offer, boolean current) implements Ask {}
+
+  /// The receipt has the next page of the destination's versions. It is empty after the last one.
+  record Versions(String afterName, Timestamp afterMoment) implements Ask {}
 
   /// The receipt has the id of a multipart upload.
   record Begin(Offer offer) implements Ask {}

@@ -9,6 +9,7 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.Choice;
 
 /// Changes the records of one name at a destination, with the clocks of a source.
 ///
@@ -21,6 +22,12 @@ interface NameWrites {
   void remove(VersionId version, Timestamp clock, boolean leavesMarker) throws InterruptedException;
 
   void choose(VersionId version, Timestamp clock) throws InterruptedException;
+
+  /// Keeps a choice that is no longer the last one, for restores.
+  void remember(Choice earlier) throws InterruptedException;
+
+  /// Lets the id of a record at the source lead to the same version here.
+  void alias(VersionId there, VersionId here) throws InterruptedException;
 
   /// Replaces the metadata.
   void post(VersionId version, VersionContent content) throws InterruptedException;

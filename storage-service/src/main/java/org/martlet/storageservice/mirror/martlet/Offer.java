@@ -1,6 +1,8 @@
 package org.martlet.storageservice.mirror.martlet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Optional;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.Failure;
@@ -24,10 +26,23 @@ record Offer(
     Timestamp lookedAt) {
   /// @param creates false if the destination has had the record, so that it lacks it on purpose
   /// @param weakens whether the rule wants weaker locks to travel
-  record Terms(boolean creates, boolean weakens, String storageClass, String kmsKey) {}
+  /// @param revives whether it is created also where it has a tombstone
+  record Terms(
+      boolean creates,
+      boolean weakens,
+      String storageClass,
+      String kmsKey,
+      @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean revives) {
+    /// For a question about what no rule sends.
+    static final Terms NONE = new Terms(false, false, "", "", false);
+  }
 
   Offer with(VersionState other) {
     return new Offer(name, other, terms, hiddenBy, chosenAt, uncovers, lookedAt);
+  }
+
+  Offer behind(VersionState marker) {
+    return new Offer(name, state, terms, Optional.of(marker), chosenAt, uncovers, lookedAt);
   }
 
   Offer uncovering(VersionId below) {

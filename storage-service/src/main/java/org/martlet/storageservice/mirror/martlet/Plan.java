@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.Register;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
@@ -61,7 +62,10 @@ record Plan(List<Step> steps, Receipt receipt) {
   }
 
   private static boolean isSameWrite(VersionState there, VersionState here) {
-    return (!there.version().isNull() || there.clock().ticks() == here.clock().ticks())
+    return (!there.version().isNull()
+            || there.clock().ticks() == here.clock().ticks()
+            // An import rounds the date.
+            || ForeignClock.is(there.clock()) != ForeignClock.is(here.clock()))
         && there
             .content()
             .map(VersionContent::payload)

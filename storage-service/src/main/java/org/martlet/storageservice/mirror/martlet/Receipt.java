@@ -1,13 +1,26 @@
 package org.martlet.storageservice.mirror.martlet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Optional;
+import org.martlet.common.json.OrEmpty;
+
 /// The destination's answer to a [Message].
 ///
 /// @param text a reason, or the value that the kind or the message names
-record Receipt(Kind kind, String text) {
+/// @param shown for a question about the current version, and whenever a choice may have decided
+///     that. Earlier releases have none
+/// @param listed for [Message.Versions]
+record Receipt(
+    Kind kind,
+    String text,
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Shown> shown,
+    @OrEmpty @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Listed> listed) {
   static final Receipt SAME = new Receipt(Kind.SAME, "");
   static final Receipt CHANGED = new Receipt(Kind.CHANGED, "");
 
   enum Kind {
+    /// For a comparison, a text names what the destination does not take.
     SAME,
     /// It has changed something; for a comparison, it would.
     CHANGED,
@@ -23,6 +36,17 @@ record Receipt(Kind kind, String text) {
     REFUSED,
     /// Another attempt may succeed.
     LATER
+  }
+
+  /// A row in the destination's listing of versions.
+  record Listed(String name, Identity version) {}
+
+  Receipt(Kind kind, String text) {
+    this(kind, text, Optional.empty(), List.of());
+  }
+
+  Receipt with(Shown current) {
+    return new Receipt(kind, text, Optional.of(current), listed);
   }
 
   static Receipt of(String value) {

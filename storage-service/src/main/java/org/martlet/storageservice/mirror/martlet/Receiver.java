@@ -1,6 +1,7 @@
 package org.martlet.storageservice.mirror.martlet;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,7 +10,9 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
@@ -19,6 +22,7 @@ import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.mirror.Inflows;
 import org.martlet.storageservice.mirror.LocalVersions;
 import org.martlet.storageservice.object.ContainerVersioning;
@@ -147,6 +151,9 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
     static final String UNKNOWN =
         "The destination does not know this mirror: its bucket was made again, or its operator has ended the mirror. 'martlet mirror resync' begins anew.";
 
+    /// So many of the longest names and ids fit into a reply.
+    private static final int PAGE = 128;
+
     Receipt answer() throws InterruptedException {
       return switch (admission.message().ask()) {
         case Message.Open open -> open(open);
@@ -157,6 +164,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
         case Message.Release release -> release();
         case Message.Apply apply -> apply(apply);
         case Message.Compare compare -> compare(compare);
+        case Message.Versions versions -> versions(versions);
         case Message.Begin begin ->
             Receipt.of(parts(begin.offer()).begin(admission.of(begin.offer())));
         case Message.PutPart part -> {
@@ -221,22 +229,52 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
 
     private Receipt apply(Message.Apply apply) throws InterruptedException {
       ClusterWrites writes = writes(apply.offer().name());
-      Offer offer = admission.of(apply.offer());
-      Reception.Payload payload = guard -> writes.put(offer, admission, body.take(), guard);
-      return new Reception(appraisal(offer), writes)
+      Appraisal appraisal = appraisal(apply.offer());
+      Reception.Payload payload =
+          guard -> writes.put(appraisal.offer(), admission, body.take(), guard);
+      return new Reception(appraisal, writes)
           .apply(apply.withBody() ? Optional.of(payload) : Optional.empty());
     }
 
     /// It needs no inflow, so a broken mirror can be compared.
     private Receipt compare(Message.Compare compare) throws InterruptedException {
-      return appraisal(admission.of(compare.offer())).compare(compare.current());
+      return appraisal(compare.offer()).compare(compare.current());
+    }
+
+    private Receipt versions(Message.Versions after) throws InterruptedException {
+      ListingPart part = ListingPart.first(PAGE).after(after.afterName());
+      if (!caller.may(
+          Effect.listing(Action.LIST_BUCKET_VERSIONS, admission.bucket(), part),
+          admission.settings())) {
+        return new Receipt(Receipt.Kind.REFUSED, "The key lacks s3:ListBucketVersions.");
+      }
+      List<Receipt.Listed> page = new ArrayList<>();
+      receiver
+          .store
+          .containers()
+          .versionRows(
+              new FollowUp(caller),
+              admission.bucket(),
+              part,
+              after.afterName().isEmpty() ? "" : new VersionId(after.afterMoment()).toString())
+          .read(
+              row ->
+                  page.add(
+                      new Receipt.Listed(
+                          row.name(),
+                          new Identity(
+                              VersionId.parse(row.version()).moment(),
+                              Timestamp.ZERO,
+                              row.foreignId()))));
+      return new Receipt(Receipt.Kind.SAME, "", Optional.empty(), page);
     }
 
     private Receipt complete(Message.Complete complete) throws InterruptedException {
       ReceivedParts parts = parts(complete.offer());
-      Offer offer = admission.of(complete.offer());
+      Appraisal appraisal = appraisal(complete.offer());
+      Offer offer = appraisal.offer();
       Receipt receipt =
-          new Reception(appraisal(offer), writes(offer.name()))
+          new Reception(appraisal, writes(offer.name()))
               .apply(
                   Optional.of(
                       guard -> parts.complete(offer, complete.upload(), complete.md5s(), guard)));
@@ -244,13 +282,13 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
       return receipt;
     }
 
-    private Appraisal appraisal(Offer offer) {
+    private Appraisal appraisal(Offer sent) throws InterruptedException {
       ReplicaStore store = receiver.store;
-      var records =
-          new LocalVersions(
-              store.layers().foreign(), store.containers(), caller, allowed(offer.name()));
-      return new Appraisal(
-          records,
+      Offer offer = admission.of(sent);
+      ObjectPath path = allowed(offer.name());
+      return Appraisal.of(
+          new LocalVersions(store.layers().foreign(), store.containers(), caller, path),
+          new ClusterPast(store, caller, path),
           offer,
           Inflows.acceptsRemovals(admission.settings()),
           admission.settings().life(),

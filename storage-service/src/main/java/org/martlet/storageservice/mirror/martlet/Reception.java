@@ -4,9 +4,11 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
@@ -16,6 +18,7 @@ import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.Choice;
 
 /// Carries out the [Plan] for one admitted offer, and sees to it that the name shows nothing that
 /// the source has deleted. It reads a few records, however many versions the name has.
@@ -54,8 +57,23 @@ final class Reception {
 
   Receipt apply(Optional<Payload> body) throws InterruptedException {
     mustBeFresh();
-    ObjectHead head = look(version());
+    ObjectHead head = appraisal.head();
     Plan plan = appraisal.plan(head);
+    Receipt receipt = carryOut(plan, head, body);
+    boolean isNew =
+        plan.steps().contains(Plan.Step.CREATE) && receipt.kind() == Receipt.Kind.CHANGED;
+    if (!isNew && Timestamp.max(head.madeCurrent(), offer.chosenAt()).equals(Timestamp.ZERO)) {
+      return receipt;
+    }
+    // A choice outranks versions that arrive later, and only the source knows whether it should.
+    ObjectHead current = records.lookForCopy(Optional.empty());
+    return current.madeCurrent().isAfter(VersionState.placeOf(current))
+        ? receipt.with(appraisal.shown(current))
+        : receipt;
+  }
+
+  private Receipt carryOut(Plan plan, ObjectHead head, Optional<Payload> body)
+      throws InterruptedException {
     if (plan.steps().contains(Plan.Step.CREATE) && offer.state().content().isPresent()) {
       return body.isPresent() ? create(head, body.get()) : new Receipt(Receipt.Kind.NEEDS_BODY, "");
     }
@@ -66,8 +84,16 @@ final class Reception {
       }
     }
     run(plan, head);
-    boolean isThere = head.isLive() || head.isMarker() || plan.steps().contains(Plan.Step.CREATE);
-    boolean isChosen = isThere && plan.receipt().kind() != Receipt.Kind.REFUSED && choose(head);
+    boolean isThere =
+        (Sighting.exists(head) || plan.steps().contains(Plan.Step.CREATE))
+            && offer.state().exists()
+            && plan.receipt().kind() != Receipt.Kind.REFUSED;
+    // The source's tombstone will have only the clock of its own record.
+    var there = new VersionId(appraisal.offered().moment());
+    if (isThere && !there.equals(version()) && ForeignClock.is(there.moment())) {
+      writes.alias(there, version());
+    }
+    boolean isChosen = isThere && choose();
     return isChosen && plan.receipt().kind() == Receipt.Kind.SAME
         ? Receipt.CHANGED
         : plan.receipt();
@@ -100,7 +126,7 @@ final class Reception {
         run(appraisal.plan(stored), stored);
       }
     }
-    choose(before);
+    choose();
     return Receipt.CHANGED;
   }
 
@@ -151,26 +177,31 @@ final class Reception {
   }
 
   @CanIgnoreReturnValue
-  private boolean choose(ObjectHead head) throws InterruptedException {
+  private boolean choose() throws InterruptedException {
     Timestamp at = offer.chosenAt();
-    Timestamp known = head.madeCurrent();
-    if (!offer.state().exists() || at.equals(Timestamp.ZERO)) {
+    if (at.equals(Timestamp.ZERO)) {
+      return false;
+    }
+    ObjectHead current = records.lookForCopy(Optional.empty());
+    Timestamp known = current.madeCurrent();
+    if (!at.isAfter(known) && !LockableVersion.isSameWrite(at, known)) {
+      writes.remember(new Choice(at, version().moment()));
       return false;
     }
     // A source whose chosen version is gone names its newest one, and may get a newer one later.
-    if (!at.isAfter(known)
-        && LockableVersion.isSameWrite(at, known)
-        && offer
-            .state()
-            .place()
-            .isAfter(VersionState.placeOf(records.lookForCopy(Optional.empty())))) {
+    if (!at.isAfter(known) && offer.state().place().isAfter(VersionState.placeOf(current))) {
       at = new Timestamp(known.ticks(), known.offset() + 1);
     }
-    if (at.isAfter(known)) {
-      displaceBelow(at);
-      writes.choose(version(), at);
+    if (!at.isAfter(known)) {
+      return false;
     }
-    return at.isAfter(known);
+    List<Choice> earlier = known.equals(Timestamp.ZERO) ? List.of() : appraisal.past().choices();
+    if (!earlier.isEmpty()) {
+      writes.remember(earlier.getLast());
+    }
+    displaceBelow(at);
+    writes.choose(version(), at);
+    return true;
   }
 
   /// Puts the source's delete marker in front of a version that would be current here. If lifecycle

@@ -1,11 +1,14 @@
 package org.martlet.storageservice.mirror.martlet;
 
 import java.time.InstantSource;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.ObjectLayers;
+import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.copy.ForeignIds;
 import org.martlet.storageservice.copy.Pins;
+import org.martlet.storageservice.object.EarlierChoices;
 
 /// What a [Receiver] needs of its cluster.
 public record ReplicaStore(
@@ -14,4 +17,9 @@ public record ReplicaStore(
     Uploads uploads,
     Pins pins,
     ForeignIds ids,
-    InstantSource clock) {}
+    SmallObjects restores,
+    InstantSource clock) {
+  EarlierChoices choicesOf(ObjectPath path) {
+    return new EarlierChoices(restores, EarlierChoices.keyOf(path), clock);
+  }
+}

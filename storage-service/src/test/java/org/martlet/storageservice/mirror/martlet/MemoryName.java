@@ -4,6 +4,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,13 @@ import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.Choice;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.seal.Encryption;
 
 /// The records of one name at one site. They merge as on devices, so a write that should not be
 /// sent does its harm.
-final class MemoryName implements NameRecords, NameWrites {
+final class MemoryName implements NameRecords, NameWrites, NamePast {
   private static final Comparator<Stamped> LATER =
       Comparator.comparing(Stamped::clock).thenComparing(Stamped::value);
 
@@ -81,6 +83,9 @@ final class MemoryName implements NameRecords, NameWrites {
   /// Runs before each request of a mirror. It may do anything, or throw.
   Runnable meanwhile = () -> {};
 
+  final Set<Choice> earlierChoices = new HashSet<>();
+  private final Map<String, VersionId> pins = new HashMap<>();
+  private final Map<VersionId, String> foreignIds = new HashMap<>();
   private Stamped choice = new Stamped(Timestamp.ZERO, "null");
   private Timestamp latest = Timestamp.ZERO;
 
@@ -239,7 +244,49 @@ final class MemoryName implements NameRecords, NameWrites {
 
   @Override
   public VersionState describe(VersionId version, ObjectHead seen) {
-    return VersionState.of(version, seen, Encryption.NONE);
+    VersionState state = VersionState.of(version, seen, Encryption.NONE);
+    return seen.isMarker() ? state.withForeignId(foreignIds.getOrDefault(version, "")) : state;
+  }
+
+  /// As clients see them, newest first.
+  List<String> ids() {
+    return versions().stream().map(id -> foreignIds.getOrDefault(id, id.toString())).toList();
+  }
+
+  void pin(VersionState state) {
+    if (!state.foreignId().isEmpty()) {
+      pins.put(state.foreignId(), state.version());
+      foreignIds.put(state.version(), state.foreignId());
+    }
+  }
+
+  @Override
+  public void alias(VersionId there, VersionId here) {
+    pins.put(there.toString(), here);
+  }
+
+  @Override
+  public Optional<VersionId> named(String id) {
+    Optional<VersionId> own = Optional.ofNullable(ObjectHead.parseClock(id)).map(VersionId::new);
+    return own.filter(versions()::contains)
+        .or(() -> Optional.ofNullable(pins.get(id)))
+        .or(() -> own);
+  }
+
+  @Override
+  public void remember(Choice earlier) {
+    writes += earlierChoices.add(earlier) ? 1 : 0;
+  }
+
+  @Override
+  public List<Choice> choices() {
+    return Stream.concat(
+            earlierChoices.stream(),
+            Stream.of(new Choice(choice.clock(), VersionId.parse(choice.value()).moment())))
+        .filter(made -> made.at().isAfter(Timestamp.ZERO))
+        .distinct()
+        .sorted(Comparator.comparing(Choice::at))
+        .toList();
   }
 
   @Override
@@ -278,6 +325,7 @@ final class MemoryName implements NameRecords, NameWrites {
   @Override
   public void mark(VersionState marker) {
     meanwhile.run();
+    pin(marker);
     merge(new Held(marker.version(), VersionState.Kind.MARKER, marker.clock()));
   }
 

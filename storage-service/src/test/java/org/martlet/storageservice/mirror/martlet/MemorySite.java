@@ -51,6 +51,7 @@ final class MemorySite {
 
   Mirror mirror;
   Channel line;
+  Timestamp life = Timestamp.ZERO;
   boolean consents;
   boolean locks;
   private final String id;
@@ -99,8 +100,9 @@ final class MemorySite {
         return appraisal(admission.of(compare.offer())).compare(compare.current());
       }
       var apply = (Message.Apply) ask;
-      Offer offer = admission.of(apply.offer());
-      return new Reception(appraisal(offer), name)
+      Appraisal appraisal = appraisal(admission.of(apply.offer()));
+      Offer offer = appraisal.offer();
+      return new Reception(appraisal, name)
           .apply(
               apply.withBody()
                   ? Optional.of(guard -> store(from, offer, guard))
@@ -110,8 +112,8 @@ final class MemorySite {
     }
   }
 
-  private Appraisal appraisal(Offer offer) {
-    return new Appraisal(name, offer, consents, Timestamp.ZERO, name.clock);
+  private Appraisal appraisal(Offer offer) throws InterruptedException {
+    return Appraisal.of(name, name, offer, consents, life, name.clock);
   }
 
   private void store(MemorySite from, Offer offer, Runnable guard) {
@@ -119,11 +121,12 @@ final class MemorySite {
     name.meanwhile.run();
     guard.run();
     var replica = new Replica(clock.ticks(), from.id, Timestamp.of(name.clock.instant()));
-    name.put(
-        offer.state().version(),
-        clock,
-        offer.content().payload().etag(),
-        offer.content().attributes(clock).set(Attributes.REPLICA, replica.text()));
+    Headers attributes = offer.content().attributes(clock).set(Attributes.REPLICA, replica.text());
+    if (!offer.state().foreignId().isEmpty()) {
+      attributes.set(Attributes.FOREIGN_ID, offer.state().foreignId());
+    }
+    name.pin(offer.state());
+    name.put(offer.state().version(), clock, offer.content().payload().etag(), attributes);
   }
 
   VersionId put(String... fields) {
@@ -190,15 +193,20 @@ final class MemorySite {
 
   Sent send(Optional<VersionId> version, boolean isQueued)
       throws SourceFault, InterruptedException {
-    return delivery().send(new Subject(mirror, PATH, version, isQueued));
+    return new Delivery(sighting(), line).send(new Subject(mirror, PATH, version, isQueued));
   }
 
   Compared compare(Optional<VersionId> version) throws SourceFault, InterruptedException {
-    return delivery().compare(new Subject(mirror, PATH, version, false));
+    return new Inquiry(sighting(), line).compare(new Subject(mirror, PATH, version, false));
   }
 
-  private Delivery delivery() throws InterruptedException {
-    return new Delivery(name, line, SETTINGS, name.clock);
+  void resync() throws SourceFault, InterruptedException {
+    mirror = mirror.withProgress(mirror.round() + 1, false, Timestamp.ZERO);
+    walk();
+  }
+
+  private Sighting sighting() throws InterruptedException {
+    return Sighting.of(name, name, SETTINGS, name.clock);
   }
 
   /// @return what the destination refuses

@@ -74,7 +74,8 @@ class MirrorRacesTest {
     List<VersionId> removed = List.of(source.put(), source.put(), source.delete());
     source.walk();
     removed.forEach(source::remove);
-    target.name.meanwhile = () -> assertThat(target.name.shown()).isEmpty();
+    target.name.meanwhile =
+        () -> assertThat(target.name.shown().filter(removed::contains)).isEmpty();
     source.send(removed.getLast());
     assertThat(target.name.versions()).containsExactly(stays);
   }
@@ -177,8 +178,8 @@ class MirrorRacesTest {
     VersionId marker = markerThatTheTargetReplaces(Option.MARKERS);
     target.walk();
     assertThat(source.name.versions()).hasSize(2).startsWith(marker);
-    assertThat(target.compare(Optional.of(target.name.versions().getFirst())))
-        .isEqualTo(Compared.EQUAL);
+    assertThat(target.compare(Optional.of(target.name.versions().getFirst())).kind())
+        .isEqualTo(Compared.Kind.LEFT_OUT);
   }
 
   @Test
@@ -253,7 +254,8 @@ class MirrorRacesTest {
     IntStream.range(0, 1000).forEach(any -> source.put());
     VersionId version = source.put();
     source.send(version);
-    assertThat(List.of(source.name.reads, source.asked.size(), target.name.reads)).containsOnly(1);
+    assertThat(List.of(source.name.reads, source.asked.size(), target.name.reads))
+        .containsExactly(1, 1, 2);
     target.send(version);
     assertThat(target.asked).isEmpty();
   }

@@ -252,9 +252,21 @@ final class SimulatedSites {
         checkVersion(from, version, to.name.head(version), refused.contains(version));
       }
     }
-    check(
-        !there.equals(from.name.versions()) || from.name.shown().equals(to.name.shown()),
-        "another version is current");
+    // The destination keeps what the source has removed, and may have removed more.
+    Optional<VersionId> current = Optional.of(from.name.current().version());
+    boolean canFollow =
+        there.containsAll(from.name.versions())
+            && !from.name.versions().isEmpty()
+            && written.containsAll(there);
+    if (there.equals(from.name.versions()) || canFollow) {
+      check(from.name.shown().equals(to.name.shown()), "another version is current");
+      check(from.compare(Optional.empty()).equals(Compared.EQUAL), "verify finds another one");
+    } else if (from.name.shown().isPresent() && !from.name.shown().equals(to.name.shown())) {
+      check(
+          !from.compare(Optional.empty()).equals(Compared.EQUAL)
+              || !from.compare(current).equals(Compared.EQUAL),
+          "verify misses another current version");
+    }
   }
 
   private void checkVersion(MemorySite from, VersionId version, ObjectHead there, boolean isRefused)

@@ -1,0 +1,76 @@
+package org.martlet.storageservice.mirror.martlet;
+
+import java.util.Optional;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.mirror.VersionState;
+
+/// Why clients of the destination get another object than those of the source.
+///
+/// A destination keeps what the source has removed. So that it still shows the same, the source
+/// sends a choice that no client has made: a *stand-in*.
+///
+/// - Source: `docs/adr/0077-the-way-back.md`.
+///
+/// @param standIn the clock of a choice that ends the difference
+record Divergence(Kind kind, Timestamp standIn) {
+  /// No clock of a client has so great an offset.
+  private static final long STAND_IN = 1L << 48 | 1;
+
+  enum Kind {
+    NONE,
+    /// Somebody has written, deleted or chosen there since.
+    OWN,
+    /// It shows what is removed or no longer current at the source.
+    STALE,
+    /// It shows an older version or nothing, since it lacks the current one.
+    BEHIND
+  }
+
+  /// @param here read after the destination has answered
+  /// @param subject a record that the source has had, even if its tombstone is gone
+  static Divergence of(Sighting here, Shown there, Optional<VersionId> subject)
+      throws InterruptedException {
+    ObjectHead current = here.current();
+    Timestamp since = Timestamp.max(VersionState.placeOf(current), current.madeCurrent());
+    Timestamp next = Timestamp.max(since, there.since()).nextTick();
+    if (!current.isLive() && !there.isLive()) {
+      return of(Kind.NONE, next);
+    }
+    Identity shown = there.current().orElse(null);
+    if (shown == null) {
+      return of(Kind.BEHIND, next);
+    }
+    Identity.Twin twin = here.find(shown);
+    boolean isOtherNull =
+        twin.version().isNull()
+            && twin.exists()
+            && twin.head().data().ticks() != shown.place().ticks();
+    if (twin.version().equals(current.version())) {
+      return of(Kind.NONE, next);
+    }
+    // The ticks also match the substitute for a delete marker.
+    boolean isOurs =
+        (twin.head().isKnown() && !isOtherNull)
+            || subject.filter(own -> own.moment().ticks() == shown.place().ticks()).isPresent();
+    Timestamp removal = twin.exists() ? Timestamp.ZERO : twin.head().data();
+    boolean isChosenThere =
+        there.chosenAt().isAfter(shown.place())
+            && there.chosenAt().offset() != STAND_IN
+            && there.chosenAt().ticks() > Timestamp.max(since, removal).ticks();
+    if (!there.since().isAfter(VersionState.placeOf(current)) && there.lacksOffered()) {
+      return of(Kind.BEHIND, next);
+    }
+    boolean isOwn = isChosenThere || (!isOurs && there.since().isAfter(since));
+    return of(isOwn ? Kind.OWN : Kind.STALE, Timestamp.max(next, removal));
+  }
+
+  private static Divergence of(Kind kind, Timestamp clock) {
+    return new Divergence(kind, standIn(clock));
+  }
+
+  static Timestamp standIn(Timestamp clock) {
+    return new Timestamp(clock.ticks(), STAND_IN);
+  }
+}
