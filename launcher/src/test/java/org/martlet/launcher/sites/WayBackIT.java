@@ -230,6 +230,18 @@ class WayBackIT {
   }
 
   @Test
+  void aGrantThatStaysBehindIsNamed() {
+    replicate("granted");
+    second.s3(
+        "PUT",
+        "/granted?publicAccessBlock",
+        "<PublicAccessBlockConfiguration><BlockPublicAcls>true</BlockPublicAcls></PublicAccessBlockConfiguration>");
+    first.put("/granted/k", "x", "x-amz-acl", "public-read");
+    mirror(first, 0, "status granted --wait");
+    assertThat(mirror(first, 0, "verify granted")).contains("k, version", "all of its grants");
+  }
+
+  @Test
   void aComparisonNamesEveryDifference() {
     first.versioned("many");
     second.versioned("many");

@@ -15,7 +15,10 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
+import org.martlet.common.protocol.TagText;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.likeness.Likeness;
+import org.martlet.storageservice.object.Retention;
 import org.martlet.storageservice.object.Symlink;
 import org.martlet.storageservice.seal.Encryption;
 
@@ -139,6 +142,19 @@ public record VersionContent(
         Timestamp.ZERO,
         metadata,
         Maps.transformValues(registers, set -> new Stamped(Timestamp.ZERO, set.value())));
+  }
+
+  public Likeness likeness() {
+    return Likeness.UNKNOWN
+        .withSize(payload.size)
+        .withEtag(payload.etag)
+        .withChecksum(payload.checksum)
+        .withHeaders(metadata)
+        .withTags(TagText.parse(register(Register.TAGS).value()))
+        .withAcl(register(Register.ACL).value())
+        .withRetention(Retention.parse(register(Register.RETENTION).value()))
+        .withLegalHold(!register(Register.LEGAL_HOLD).value().isEmpty())
+        .withEncryption(sealing != Sealing.NONE);
   }
 
   /// The metadata as attributes.

@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.Register;
+import org.martlet.storageservice.likeness.Aspect;
+import org.martlet.storageservice.likeness.Differences;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
 
@@ -139,19 +140,15 @@ record Plan(List<Step> steps, Receipt receipt) {
         name -> name.equals(VersionContent.SEGMENTS) || name.startsWith("x-object-meta-x-amz-"));
   }
 
-  /// An ACL goes by its clock, since it loses grants on the way.
+  /// Grants are lost on the way, and either side may encrypt what it has stored.
   private static Receipt likeness(VersionContent there, VersionContent here) {
+    Differences all = there.likeness().against(here.likeness());
+    Differences found =
+        here.sealing() == VersionContent.Sealing.NONE ? all : all.without(Aspect.ENCRYPTION);
     boolean isAhead =
-        !there.metadata().equals(here.metadata())
-            || isLater(here, there, Register.ACL)
-            || Stream.of(Register.TAGS, Register.RETENTION, Register.LEGAL_HOLD)
-                .anyMatch(
-                    kind -> !there.register(kind).value().equals(here.register(kind).value()));
-    return isAhead
-        ? new Receipt(
-            Receipt.Kind.AHEAD,
-            "The destination has later metadata, tags or grants, or keeps another lock.")
-        : Receipt.SAME;
+        !found.without(Aspect.ACL, Aspect.ENCRYPTION).isEmpty()
+            || (found.has(Aspect.ACL) && isLater(here, there, Register.ACL));
+    return new Receipt(isAhead ? Receipt.Kind.AHEAD : Receipt.Kind.SAME, found.sentences());
   }
 
   private static Plan doing(Step step) {

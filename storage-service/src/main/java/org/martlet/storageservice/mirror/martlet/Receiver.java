@@ -23,6 +23,7 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.likeness.Aspect;
 import org.martlet.storageservice.mirror.Inflows;
 import org.martlet.storageservice.mirror.LocalVersions;
 import org.martlet.storageservice.object.ContainerVersioning;
@@ -238,7 +239,22 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
 
     /// It needs no inflow, so a broken mirror can be compared.
     private Receipt compare(Message.Compare compare) throws InterruptedException {
-      return appraisal(compare.offer()).compare(compare.current());
+      Appraisal appraisal = appraisal(compare.offer());
+      Receipt receipt = appraisal.compare(compare.current());
+      boolean losesGrants =
+          compare
+              .offer()
+              .state()
+              .content()
+              .filter(
+                  sent ->
+                      sent.likeness()
+                          .against(appraisal.offer().content().likeness())
+                          .has(Aspect.ACL))
+              .isPresent();
+      return losesGrants && receipt.equals(Receipt.SAME)
+          ? new Receipt(Receipt.Kind.SAME, "The destination does not take all of its grants.")
+          : receipt;
     }
 
     private Receipt versions(Message.Versions after) throws InterruptedException {

@@ -68,6 +68,7 @@ final class Reception {
     // A choice outranks versions that arrive later, and only the source knows whether it should.
     ObjectHead current = records.lookForCopy(Optional.empty());
     return current.madeCurrent().isAfter(VersionState.placeOf(current))
+            || offer.chosenAt().isAfter(Timestamp.ZERO)
         ? receipt.with(appraisal.shown(current))
         : receipt;
   }

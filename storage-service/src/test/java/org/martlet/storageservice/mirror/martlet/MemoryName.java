@@ -89,7 +89,11 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
   private Stamped choice = new Stamped(Timestamp.ZERO, "null");
   private Timestamp latest = Timestamp.ZERO;
 
-  MemoryName(InstantSource clock) {
+  /// Two sites may write in the same millisecond.
+  private final int salt;
+
+  MemoryName(InstantSource clock, int salt) {
+    this.salt = salt;
     this.clock = clock;
   }
 
@@ -99,7 +103,8 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
     latest =
         new Timestamp(
             ticks,
-            LockableVersion.offset(Long.hashCode(clock.millis() * 31 + ticks) | 1, isLockable));
+            LockableVersion.offset(
+                Long.hashCode(clock.millis() * 31 + ticks + 2L * salt) | 1, isLockable));
     return latest;
   }
 

@@ -52,13 +52,14 @@ final class MemorySite {
   Mirror mirror;
   Channel line;
   Timestamp life = Timestamp.ZERO;
+  boolean isChoiceRefused;
   boolean consents;
   boolean locks;
   private final String id;
 
   MemorySite(char letter, InstantSource clock) {
     this.id = String.valueOf(letter).repeat(16);
-    this.name = new MemoryName(clock);
+    this.name = new MemoryName(clock, letter - 'a');
   }
 
   void mirrorTo(MemorySite other, Option... options) {
@@ -219,7 +220,7 @@ final class MemorySite {
         refused.add(version);
       }
     }
-    send(Optional.empty(), false);
+    isChoiceRefused = send(Optional.empty(), false).kind() == Sent.Kind.REFUSED;
     mirror = mirror.withProgress(mirror.round(), false, until);
     return found;
   }

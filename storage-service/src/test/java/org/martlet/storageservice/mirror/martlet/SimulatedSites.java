@@ -257,7 +257,8 @@ final class SimulatedSites {
     boolean canFollow =
         there.containsAll(from.name.versions())
             && !from.name.versions().isEmpty()
-            && written.containsAll(there);
+            && written.containsAll(there)
+            && !to.isChoiceRefused;
     if (there.equals(from.name.versions()) || canFollow) {
       check(from.name.shown().equals(to.name.shown()), "another version is current");
       check(from.compare(Optional.empty()).equals(Compared.EQUAL), "verify finds another one");
