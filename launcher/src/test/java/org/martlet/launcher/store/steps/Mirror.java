@@ -1,7 +1,9 @@
 package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.ListMultimap;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,7 +19,6 @@ import org.martlet.launcher.store.world.World;
 import tools.jackson.databind.JsonNode;
 
 /// The mirror of one bucket to the second site, and its claims "in sync" and "verified".
-/// Versions are compared, but not which is current: see [KnownFault#MIRRORED_CHOICE].
 final class Mirror {
   private static final String BUCKET = "/" + Buckets.SENT;
   private static final String PATH = "/mirrors/AUTH_main" + BUCKET;
@@ -64,12 +65,34 @@ final class Mirror {
       Skipped.unless(
           stage.jobs.start(step, Service.MIRROR_JOB, Call.admin("POST", target)).isSuccess());
       JsonNode result = stage.requests.need(stage.site, Call.admin("GET", target)).json();
-      compare(
-          bucket,
+      boolean isVerified =
           result.get("done").asBoolean()
               && result.get("problems").asInt() == 0
-              && Instant.parse(result.get("started").asString()).isAfter(asked));
+              && Instant.parse(result.get("started").asString()).isAfter(asked);
+      compare(bucket, isVerified);
+      if (isVerified) {
+        compareReport(bucket, target, result.get("pages").asInt());
+      }
     }
+  }
+
+  private void compareReport(Bucket bucket, String verification, int pages) {
+    Set<String> named = new HashSet<>();
+    for (int page = 0; page < pages; page++) {
+      stage
+          .requests
+          .need(stage.site, Call.admin("GET", verification + "/report?page=" + page))
+          .json()
+          .get("named")
+          .forEach(finding -> named.add(finding.get("version").asString()));
+    }
+    var rows = rowsThere();
+    bucket.names().forEach(name -> destination.compareReport(name, rows.get(name.key), named));
+  }
+
+  private ListMultimap<String, Reads.Row> rowsThere() {
+    return Comparison.rows(
+        stage.requests.need(stage.other.orElseThrow(), Call.s3("GET", BUCKET + "?versions")));
   }
 
   private void send() {
@@ -89,7 +112,7 @@ final class Mirror {
 
   private void compare(Bucket bucket, boolean isComplete) {
     Site there = stage.other.orElseThrow();
-    var rows = Comparison.rows(stage.requests.need(there, Call.s3("GET", BUCKET + "?versions")));
+    var rows = rowsThere();
     for (Name name : bucket.names()) {
       Set<String> ids = rows.get(name.key).stream().map(Reads.Row::id).collect(Collectors.toSet());
       destination.compare(
@@ -102,6 +125,15 @@ final class Mirror {
                   .filter(Answer::isSuccess)
                   .map(Answer::body),
           isComplete);
+      if (isComplete) {
+        destination.compareCurrent(
+            name,
+            ids,
+            () ->
+                Optional.of(stage.requests.insist(there, Call.s3("HEAD", name.path())))
+                    .filter(Answer::isSuccess)
+                    .flatMap(answer -> answer.header("x-amz-version-id")));
+      }
     }
   }
 
