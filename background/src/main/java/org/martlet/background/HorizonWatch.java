@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Majorities;
 import org.martlet.clusterclient.backend.BackendAnswer;
@@ -27,14 +26,14 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.hold.Hold;
-import org.martlet.storageservice.hold.Holds;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads the [Horizon] for a node's replicator, on a thread of its own, so that no pass waits for
-/// it. It also releases the holds that their buckets no longer need, once they are the earliest.
+/// it. It also releases the holds that their buckets no longer need, once they are the earliest,
+// and applies the [HoldLimit] to them.
 ///
-/// - Cost: for each reading, one page of one row if nothing is held. Otherwise eight, and the heads
+/// - Cost: for each reading, one page of one row if nothing is held. Otherwise nine, and the heads
 ///   of three buckets, however many are imported or mirrored.
 /// - Threads: any.
 public final class HorizonWatch implements AutoCloseable {
@@ -49,17 +48,17 @@ public final class HorizonWatch implements AutoCloseable {
 
   private final Majorities majorities;
   private final MajorityPages pages;
-  private final Supplier<Holds> holds;
+  private final HoldLimit limit;
   private final Duration interval;
   private final Timing clock;
   private final Thread thread = Thread.ofVirtual().name("horizon").unstarted(this::run);
   private volatile Horizon known = Horizon.UNKNOWN;
   private volatile boolean isClosed;
 
-  public HorizonWatch(Backends backends, Supplier<Holds> holds, Duration interval, Timing clock) {
+  public HorizonWatch(Backends backends, HoldLimit limit, Duration interval, Timing clock) {
     this.majorities = new Majorities(backends);
     this.pages = MajorityPages.strict(backends.cluster());
-    this.holds = holds;
+    this.limit = limit;
     this.interval = Comparators.max(interval, FIRST_PAUSE);
     this.clock = clock;
   }
@@ -112,16 +111,21 @@ public final class HorizonWatch implements AutoCloseable {
             now,
             earliest.stream().map(hold -> hold.since().toInstant()).min(Comparator.naturalOrder()));
     for (String kind : KINDS) {
-      releaseEarliest(kind);
+      releaseEarliest(kind, now);
     }
+    releaseEarliest(Hold.STOPPED, now);
   }
 
-  private void releaseEarliest(String kind) throws HttpFault, ReplicaFault, InterruptedException {
-    Optional<Hold> open = first(kind);
-    while (open.isPresent() && seemsAbandoned(open.get())) {
-      Hold abandoned = open.get();
-      holds.get().release(abandoned, clock.instant());
-      open = first(kind).filter(next -> !next.equals(abandoned));
+  private void releaseEarliest(String kind, Instant now)
+      throws HttpFault, ReplicaFault, InterruptedException {
+    for (Optional<Hold> earliest = first(kind); earliest.isPresent(); ) {
+      Hold hold = earliest.get();
+      limit.enforce(hold, now);
+      if (!seemsAbandoned(hold)) {
+        return;
+      }
+      limit.jobs().get().service().holds().release(hold, clock.instant());
+      earliest = first(kind).filter(next -> !next.equals(hold));
     }
   }
 

@@ -30,7 +30,7 @@ record ListedService(Service service, BooleanSupplier isHeld) implements ListedJ
         Rate.NONE,
         new JobStatus.Controls(
             service.whyNoPause().map(Control::impossible).orElse(Control.UNTIL_RESTART),
-            Control.impossible("it shares that of replication")));
+            Control.impossible(service.whyNoRate())));
   }
 
   @Override

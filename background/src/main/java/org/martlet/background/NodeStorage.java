@@ -12,7 +12,6 @@ import org.martlet.jobs.inventory.Reports;
 import org.martlet.jobs.wiring.Jobs;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.hashes.HashOpener;
-import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.object.PolicyCopier;
 import org.martlet.storageservice.wiring.StorageService;
@@ -63,8 +62,8 @@ public final class NodeStorage implements AutoCloseable {
     return open().service;
   }
 
-  public Holds holds() {
-    return open().service.holds();
+  public Jobs jobs() {
+    return open().jobs;
   }
 
   public PolicyCopier copier() {

@@ -29,6 +29,10 @@ public interface Service {
     return Optional.empty();
   }
 
+  default String whyNoRate() {
+    return "it shares that of replication";
+  }
+
   /// Ends the work that goes on between passes. No pass follows.
   default void stop() {}
 

@@ -10,13 +10,13 @@ import { count, lasting, shown, sizeText } from '../words.js';
 
 /**
  * @typedef {{changes: number, bytes: number, oldest_seconds: number, silent_devices: number}} Backlog
- * @typedef {{bucket: string, id: string, destination: string, state: string, backlog: Backlog, complete_until?: string,
+ * @typedef {{bucket: string, id: string, destination: string, state: string, backlog: Backlog,
  *   walk?: {seen: number, waiting: string}, refused: {name: string, reason: string}[], differences: number}} Mirror
  * @typedef {{bucket: string, id: string, held_since: string}} Inflow
  * @typedef {{sending: Mirror[], receiving: Inflow[], more: boolean, unknown: string}} Overview
  */
 
-const SENDING = [['Bucket'], ['State', ''], ['Backlog'], ['Complete until'], ['Actions', '']];
+const SENDING = [['Bucket'], ['State', ''], ['Backlog'], ['Behind'], ['Actions', '']];
 const RECEIVING = [['Bucket'], ['Id'], ['Keeps tombstones since']];
 const TROUBLE = ['broken', 'stuck', 'paused', 'incomplete'];
 
@@ -24,10 +24,16 @@ const TROUBLE = ['broken', 'stuck', 'paused', 'incomplete'];
 const date = moment => (moment ? new Date(moment).toLocaleString() : '');
 
 /** @param {Backlog} backlog */
-function backlogText({ changes, bytes, oldest_seconds: oldest, silent_devices: silent }) {
-  const age = oldest < 60 ? count(oldest, 'second') : lasting(oldest);
-  const known = changes ? `${count(changes, 'change')}, ${sizeText(bytes)}, oldest: ${age}` : 'None';
+function backlogText({ changes, bytes, silent_devices: silent }) {
+  const known = changes ? `${count(changes, 'change')}, ${sizeText(bytes)}` : 'None';
   return silent ? `${known} (without ${count(silent, 'silent disk')})` : known;
+}
+
+/** The age of the oldest change that has not arrived. Only the queues tell one. @param {Mirror} mirror */
+function behind({ state, backlog: { changes, oldest_seconds: oldest } }) {
+  const age = oldest < 60 ? count(oldest, 'second') : lasting(oldest);
+  if (state === 'in_sync' || state === 'sending') return age;
+  return changes ? `At least ${age}` : 'Unknown';
 }
 
 /** @param {{mirror: Mirror}} props */
@@ -59,7 +65,7 @@ function row(mirror) {
       ${refused.map(({ name, reason }) => html`<div class="soft">Not sent: ${shown(`${name}: ${reason}`)}</div>`)}`,
     html`<span class=${TROUBLE.includes(state) ? 'wrong' : ''}>${state.replace('_', ' ')}</span>`,
     backlogText(mirror.backlog),
-    date(mirror.complete_until),
+    behind(mirror),
     html`<${Actions} mirror=${mirror} />`];
 }
 

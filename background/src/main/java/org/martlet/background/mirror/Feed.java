@@ -18,6 +18,7 @@ import org.martlet.background.mirror.Replicas.Turn;
 import org.martlet.background.mirror.Replicas.Verdict;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorTarget;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.UploadNames;
@@ -47,6 +48,7 @@ final class Feed {
   private final SenderParts parts;
   private final LongConsumer done;
   private final MirrorHealth health = new MirrorHealth();
+  private final Brake brake;
   private final Transfers transfers;
   private final AtomicBoolean isRunning = new AtomicBoolean();
   private final Map<LocalDevice<DeviceQueues>, QueueReader> readers = new HashMap<>();
@@ -66,7 +68,8 @@ final class Feed {
     this.queue = queue;
     this.parts = parts;
     this.done = done;
-    this.transfers = new Transfers(parts, health);
+    this.brake = new Brake(queue, parts);
+    this.transfers = new Transfers(parts, health, brake);
   }
 
   /// Begins rounds, unless they are running. Never blocks.
@@ -125,7 +128,7 @@ final class Feed {
   private boolean round(int room) throws ReplicaFault, InterruptedException {
     settle(transfers.ended(Math.max(0, underWay.size() - room / 2), WAIT_FOR_ROOM));
     boolean isProbe = health.isDown();
-    if (isProbe && (health.isPaused(now()) || !underWay.isEmpty())) {
+    if (brake.follow() || (isProbe && (health.isPaused(now()) || !underWay.isEmpty()))) {
       return false;
     }
     if (underWay.size() > room / 2) {
@@ -176,8 +179,8 @@ final class Feed {
   }
 
   private void begin(List<Waiting> entries) throws ReplicaFault, InterruptedException {
-    Optional<Mirror> mirror =
-        parts.outlet().find(UploadNames.bucketOf(entries.getFirst().entry().object()), queue);
+    ObjectPath bucket = UploadNames.bucketOf(entries.getFirst().entry().object());
+    Optional<Mirror> mirror = parts.outlet().find(bucket, queue);
     if (mirror.isEmpty()) {
       health.forget();
       // This node's lease may be from before the mirror began.
@@ -186,6 +189,9 @@ final class Feed {
       return;
     }
     target = mirror.map(Mirror::target);
+    if (brake.follow(bucket)) {
+      return;
+    }
     List<Verdict> verdicts = parts.replicas().judge(entries);
     List<Verdict> ready = verdicts.stream().filter(one -> one.turn() == Turn.SEND).toList();
     ready.forEach(one -> underWay.add(one.waiting()));

@@ -23,6 +23,8 @@ import org.martlet.common.work.MirrorQueues;
 /// - Cost: no request while the queues stay empty.
 /// - Threads: passes one at a time; they wait for no destination.
 final class MirrorSender extends DeviceService<DeviceQueues> {
+  private static final String EACH_MIRROR =
+      "each mirror has its own, as the job mirror/ACCOUNT/BUCKET/ID/send";
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
   /// The entries in memory: of all mirrors, and the least and most of one.
@@ -104,8 +106,12 @@ final class MirrorSender extends DeviceService<DeviceQueues> {
 
   @Override
   public Optional<String> whyNoPause() {
-    return Optional.of(
-        "the backlog would grow unseen; disable the bucket's rule, or break its mirror");
+    return Optional.of(EACH_MIRROR);
+  }
+
+  @Override
+  public String whyNoRate() {
+    return EACH_MIRROR;
   }
 
   @Override

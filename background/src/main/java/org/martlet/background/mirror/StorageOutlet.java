@@ -11,10 +11,12 @@ import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.protocol.BackgroundIds;
+import org.martlet.jobs.mirror.MirrorPace;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.mirror.Mirroring;
+import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 import org.martlet.storageservice.wiring.StorageService;
@@ -51,6 +53,14 @@ final class StorageOutlet implements Outlet {
         .mirrors()
         .find(queue.toString())
         .filter(mirror -> !mirror.broken());
+  }
+
+  @Override
+  public MirrorPace pace(ObjectPath bucket, Mirror mirror) throws InterruptedException {
+    return MirrorPace.ofQueues(
+        service.get(),
+        Mirrors.Listed.of(bucket, mirror),
+        service.get().storage().mirrorBacklogs().servers());
   }
 
   @Override

@@ -39,6 +39,7 @@ final class Transfers {
 
   private final SenderParts parts;
   private final MirrorHealth health;
+  private final Brake brake;
   private final Semaphore window = new Semaphore(WINDOW, true);
   private final Map<Line, List<Verdict>> lines = new HashMap<>();
   private final BlockingQueue<Ended> ended = new LinkedBlockingQueue<>();
@@ -56,9 +57,10 @@ final class Transfers {
   /// @param isDone whether its entries can be taken
   record Ended(Verdict verdict, boolean isDone) {}
 
-  Transfers(SenderParts parts, MirrorHealth health) {
+  Transfers(SenderParts parts, MirrorHealth health, Brake brake) {
     this.parts = parts;
     this.health = health;
+    this.brake = brake;
   }
 
   synchronized void add(Mirror mirror, List<Verdict> changes) {
@@ -112,6 +114,7 @@ final class Transfers {
   }
 
   private boolean sendInTurn(Subject subject, long bytes) throws InterruptedException {
+    brake.pay(bytes);
     int permits = Math.clamp(bytes / BYTES_PER_PERMIT, 1, WINDOW / 8);
     RemoteLoad remote = parts.remotes().apply(subject.mirror().target());
     window.acquire(permits);

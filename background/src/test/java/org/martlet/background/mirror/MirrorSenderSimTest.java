@@ -31,6 +31,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.runtime.ManualClock;
+import org.martlet.jobs.mirror.MirrorPace;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.mirror.Mirrors;
@@ -54,7 +55,8 @@ class MirrorSenderSimTest implements Outlet {
   private Predicate<Subject> fails = subject -> false;
   private MirrorTarget.Kind kind = MirrorTarget.Kind.MARTLET;
   private SourceFault.Kind fault = SourceFault.Kind.UNAVAILABLE;
-  private boolean hasEnded;
+  private volatile MirrorPace pace = MirrorPace.FREE;
+  private volatile boolean hasEnded;
   private boolean takesGaps = true;
   private int versions;
 
@@ -92,6 +94,11 @@ class MirrorSenderSimTest implements Outlet {
                 0,
                 false,
                 Timestamp.ZERO));
+  }
+
+  @Override
+  public MirrorPace pace(ObjectPath bucket, Mirror mirror) {
+    return pace;
   }
 
   /// As a read may, it misses a change that no majority has.
@@ -139,6 +146,26 @@ class MirrorSenderSimTest implements Outlet {
 
   private int waiting() {
     return devices.stream().mapToInt(FakeQueues::size).sum();
+  }
+
+  @Test
+  void aPauseKeepsTheBacklogUntilItOrTheMirrorEnds() {
+    pace = new MirrorPace(true, 0, 0);
+    List<String> all = changes(700, "o");
+    run(60);
+    assertThat(arrived).isEmpty();
+    pace = MirrorPace.FREE;
+    run(30);
+    assertThat(arrived).containsExactlyInAnyOrderElementsOf(all);
+
+    pace = new MirrorPace(true, 0, 0);
+    changes(10, "late");
+    run(10);
+    assertThat(waiting()).isEqualTo(30);
+    hasEnded = true;
+    run(30);
+    assertThat(waiting()).isZero();
+    assertThat(gaps).isEmpty();
   }
 
   @Test

@@ -19,8 +19,7 @@ public final class MirrorSheet {
         .section("Mirrors")
         .table(
             Stream.concat(
-                    Stream.of(
-                        List.of("bucket", "to", "state", "backlog", "oldest", "complete until")),
+                    Stream.of(List.of("bucket", "to", "state", "backlog", "behind")),
                     mirrors.stream().map(MirrorSheet::row))
                 .toList());
     int silent = mirrors.getFirst().backlog().silentDevices();
@@ -37,15 +36,31 @@ public final class MirrorSheet {
         mirror.destination(),
         mirror.state().word().replace('_', ' '),
         isEmpty ? "0" : Words.count(backlog.changes()) + " (" + Words.size(backlog.bytes()) + ")",
-        isEmpty ? "-" : Words.duration(backlog.oldestSeconds()),
-        mirror.completeUntil().map(Words::date).orElse("-"));
+        behind(mirror));
+  }
+
+  /// The age of the oldest change that has not arrived. Only the queues tell one.
+  private static String behind(MirrorStatus mirror) {
+    String oldest = Words.duration(mirror.backlog().oldestSeconds());
+    return switch (mirror.state()) {
+      case IN_SYNC, SENDING -> oldest;
+      default -> mirror.backlog().changes() == 0 ? "unknown" : "at least " + oldest;
+    };
   }
 
   static void addDetails(Sheet sheet, MirrorStatus mirror) {
-    if (mirror.walk().isEmpty() && mirror.refused().isEmpty() && mirror.differences() == 0) {
+    boolean isPaused = mirror.state() == MirrorStatus.MirrorState.PAUSED;
+    if (!isPaused
+        && mirror.walk().isEmpty()
+        && mirror.refused().isEmpty()
+        && mirror.differences() == 0) {
       return;
     }
     sheet.section(Sheet.shown(mirror.bucket() + " to " + mirror.destination()));
+    if (isPaused) {
+      sheet.line(
+          "Its job is paused (see 'martlet jobs'), or one of the bucket's rules is disabled.");
+    }
     mirror
         .walk()
         .ifPresent(

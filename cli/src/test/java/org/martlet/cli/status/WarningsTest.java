@@ -107,7 +107,8 @@ final class WarningsTest {
                 Optional.empty(),
                 configured,
                 HealthConfig.DEFAULT.importWarning(),
-                HealthConfig.DEFAULT.mirrorWarning());
+                HealthConfig.DEFAULT.mirrorWarning(),
+                HealthConfig.DEFAULT.holdLimit());
     ClusterStatus status = new Warnings(figures, Samples.NO_CLUES, health, NOW).added();
     assertThat(status.warnings()).hasSize(warnings);
     assertThat(status.healthy()).isEqualTo(healthy);

@@ -57,6 +57,15 @@ public final class MirrorBacklogs {
     }
   }
 
+  /// How many servers have queues.
+  public long servers() {
+    return rings.objects().values().stream()
+        .flatMap(ring -> ring.current().devices().stream())
+        .map(RingDevice::address)
+        .distinct()
+        .count();
+  }
+
   public Survey survey() {
     Map<String, CompletableFuture<Optional<MirrorQueues>>> answers = new TreeMap<>();
     for (RingHolder ring : rings.objects().values()) {

@@ -91,6 +91,11 @@ public record Mirror(
     return new Mirror(id, slot, target, targetId, others, begun, at, round, broken, completeUntil);
   }
 
+  /// As if its suspended rules were enabled, so that a comparison names what they owe.
+  public Mirror resumed() {
+    return withRules(rules.stream().map(MirrorRule::resumed).toList(), revised);
+  }
+
   public Mirror withTargetId(String other) {
     return new Mirror(id, slot, target, other, rules, begun, revised, round, broken, completeUntil);
   }

@@ -1,6 +1,8 @@
 package org.martlet.common.mirror;
 
 import com.google.common.collect.Sets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +19,7 @@ import org.martlet.common.model.Timestamp;
 /// @param storageClass at the destination; empty for its default
 /// @param kmsKey the destination's key for versions with SSE-KMS; empty for that of its account
 /// @param notes what an API needs to return the rule as it was written
-/// @param added since when the mirror has had such a rule
+/// @param added since when the mirror has had such a rule, or when it was last disabled or enabled
 public record MirrorRule(
     String id,
     boolean enabled,
@@ -39,6 +41,12 @@ public record MirrorRule(
     /// Changes of a replica, back to where it came from.
     REPLICA_CHANGES
   }
+
+  /// The note with the [#origin] of a rule that has been disabled.
+  private static final String ORIGIN = "Origin";
+
+  /// For so long, a disabled rule keeps the cluster's tombstones for its removals.
+  private static final Duration LONGEST_SUSPENSION = Duration.ofDays(30);
 
   public MirrorRule {
     options = Sets.immutableEnumSet(options);
@@ -63,7 +71,44 @@ public record MirrorRule(
 
   /// The earliest clock that it covers.
   public Timestamp since() {
-    return has(Option.EXISTING) ? Timestamp.ZERO : added;
+    return has(Option.EXISTING) ? Timestamp.ZERO : origin();
+  }
+
+  /// Since when it covers new changes. The time in which it was disabled counts.
+  public Timestamp origin() {
+    return Optional.ofNullable(notes.get(ORIGIN)).map(Timestamp::parse).orElse(added);
+  }
+
+  public MirrorRule withOrigin(Timestamp clock) {
+    Map<String, String> more = new TreeMap<>(notes);
+    more.put(ORIGIN, clock.internal());
+    return new MirrorRule(
+        id, enabled, priority, filter, options, storageClass, kmsKey, more, added);
+  }
+
+  /// Whether it was enabled once, and owes its destination what has changed since.
+  public boolean isSuspended() {
+    return !enabled && notes.containsKey(ORIGIN);
+  }
+
+  /// Whether the removals of its suspension must still be remembered.
+  public boolean awaitsRemovals(Instant now) {
+    return isSuspended()
+        && has(Option.REMOVALS)
+        && added.toInstant().plus(LONGEST_SUSPENSION).isAfter(now);
+  }
+
+  MirrorRule resumed() {
+    return new MirrorRule(
+        id,
+        enabled || isSuspended(),
+        priority,
+        filter,
+        options,
+        storageClass,
+        kmsKey,
+        notes,
+        added);
   }
 
   public MirrorRule addedAt(Timestamp clock) {

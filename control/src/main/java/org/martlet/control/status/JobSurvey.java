@@ -129,7 +129,8 @@ public final class JobSurvey {
         .filter(
             line ->
                 line.servers().isEmpty()
-                    ? line.job().state() != State.DONE || line.job().name().equals(Fsck.KIND)
+                    ? (line.job().state() != State.DONE && line.job().state() != State.IDLE)
+                        || line.job().name().equals(Fsck.KIND)
                     : line.job().state() == State.PAUSED || tellsOfDeadDisks(line.job()))
         .toList();
   }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.martlet.common.fsck.Fsck;
 import org.martlet.common.job.JobStatus;
+import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
 import org.martlet.control.status.JobSurvey.Line;
@@ -33,17 +34,30 @@ final class JobWarnings {
         .forEach(line -> add(line.job(), Level.NOTE, "jobs", found));
   }
 
-  static void findLongImport(Hold oldest, Duration limit, Instant now, Findings found) {
+  static void findLongImport(Hold oldest, HealthConfig health, Instant now, Findings found) {
     Duration open = Duration.between(oldest.since().toInstant(), now);
-    if (open.compareTo(limit) > 0) {
+    if (oldest.kind().equals(Hold.STOPPED)) {
       found.add(
           Problem.IMPORT_OPEN,
           Level.WARNING,
           "jobs",
-          "the import from %s has been open for %s: the cluster keeps all tombstones, and the lifecycle rules of its buckets rest"
-              .formatted(oldest.holder(), Words.duration(open.toSeconds())),
+          "the import of %s from %s was stopped by hold_limit: what was not copied by then is missing here"
+              .formatted(oldest.bucket(), oldest.holderName()),
           Remedy.anywhere(
-              "if it needs longer, raise import_warning in [health] of cluster.toml. Otherwise give it up with martlet import cancel, or finish it",
+              "martlet import verify names what is missing. After the import's end, martlet import run --again copies that, and may bring back what was deleted here. To end it",
+              "martlet import cancel " + quoted(oldest.holderName())));
+    } else if (open.compareTo(health.importWarning()) > 0) {
+      found.add(
+          Problem.IMPORT_OPEN,
+          Level.WARNING,
+          "jobs",
+          "the import from %s has been open for %s: the cluster keeps all tombstones, and the lifecycle rules of its buckets rest. It is stopped after %s"
+              .formatted(
+                  oldest.holder(),
+                  Words.duration(open.toSeconds()),
+                  Words.duration(health.holdLimit().toSeconds())),
+          Remedy.anywhere(
+              "if it needs longer, raise import_warning and hold_limit in [health] of cluster.toml. Otherwise give it up with martlet import cancel, or finish it",
               "martlet import finish " + quoted(oldest.holder())));
     }
   }

@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.martlet.common.mirror.InflowStatus;
 import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.common.mirror.MirrorStatus;
+import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
 
 /// Mirrors whose sides do not converge. What a tenant can cause is only a note.
-///
-/// @param limit for how long a mirror may keep the cluster's tombstones
-record MirrorWarnings(Duration limit, Instant now, Findings found) {
+record MirrorWarnings(HealthConfig health, Instant now, Findings found) {
   private static final Duration LATE = Duration.ofMinutes(15);
   private static final String ABOUT = "mirrors";
 
@@ -53,7 +52,9 @@ record MirrorWarnings(Duration limit, Instant now, Findings found) {
                     ABOUT,
                     name + delay,
                     Remedy.anywhere(
-                        "the cluster keeps all tombstones meanwhile. If the destination is lost, end that with martlet mirror break. Otherwise remove the cause: it goes on by itself, or at once with",
+                        "the cluster keeps all tombstones meanwhile"
+                            + limit()
+                            + ". If the destination is lost, end that with martlet mirror break. Otherwise remove the cause: it goes on by itself, or at once with",
                         "martlet mirror retry" + which)));
     if (!mirror.refused().isEmpty()) {
       found.add(
@@ -113,7 +114,8 @@ record MirrorWarnings(Duration limit, Instant now, Findings found) {
                         + inflow.bucket()
                         + " has not been complete for "
                         + time
-                        + ": the cluster keeps all tombstones for it",
+                        + ": the cluster keeps all tombstones for it"
+                        + limit(),
                     Remedy.anywhere(
                         "look at martlet status there. If that site is lost, take no more copies from it",
                         "martlet mirror dismiss "
@@ -124,7 +126,13 @@ record MirrorWarnings(Duration limit, Instant now, Findings found) {
 
   private Optional<String> overdue(Instant since) {
     return Optional.of(Duration.between(since, now))
-        .filter(time -> time.compareTo(limit) > 0)
+        .filter(time -> time.compareTo(health.mirrorWarning()) > 0)
         .map(time -> Words.duration(time.toSeconds()));
+  }
+
+  private String limit() {
+    return ", and stops the mirror after "
+        + Words.duration(health.holdLimit().toSeconds())
+        + " (hold_limit)";
   }
 }

@@ -55,9 +55,10 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
     return own;
   }
 
-  /// The earliest import that is open; empty if no server tells of one.
+  /// The earliest import that is stopped, or else open; empty if no server tells of one.
   Optional<Hold> oldestImport() {
-    return first(Hold.LISTING, Hold.OPEN, Hold::parse);
+    return first(Hold.LISTING, Hold.STOPPED, Hold::parse)
+        .or(() -> first(Hold.LISTING, Hold.OPEN, Hold::parse));
   }
 
   /// Whether a server tells of a mirror from or to this cluster.

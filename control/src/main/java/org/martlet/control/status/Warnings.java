@@ -31,10 +31,8 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     JobWarnings.find(status.jobs(), found);
-    clues
-        .oldestImport()
-        .ifPresent(hold -> JobWarnings.findLongImport(hold, health.importWarning(), now, found));
-    new MirrorWarnings(health.mirrorWarning(), now, found).find(status.mirrors());
+    clues.oldestImport().ifPresent(hold -> JobWarnings.findLongImport(hold, health, now, found));
+    new MirrorWarnings(health, now, found).find(status.mirrors());
     lossRecords(found);
     lostObjects(found);
     keptParts(found);

@@ -12,8 +12,8 @@ record ListedWalk(WalkStore store, Listed of, WalkStore.Purpose purpose, MirrorW
     implements ListedJob {
   @Override
   public JobStatus status() {
-    JobStatus.State state =
-        seen.waiting().isPresent() ? JobStatus.State.WAITING : JobStatus.State.RUNNING;
+    JobStatus.State going = seen.isDone() ? JobStatus.State.IDLE : JobStatus.State.RUNNING;
+    JobStatus.State state = seen.waiting().isPresent() ? JobStatus.State.WAITING : going;
     return new JobStatus(
         MirrorJobs.KIND + of.bucket() + "/" + of.id() + "/" + purpose.word(),
         seen.pace().paused() ? JobStatus.State.PAUSED : state,
@@ -50,6 +50,11 @@ record ListedWalk(WalkStore store, Listed of, WalkStore.Purpose purpose, MirrorW
         purpose,
         old ->
             old.map(
-                walk -> walk.with(new MirrorWalk.Pace(paused && !walk.isDone(), bytes, objects))));
+                walk ->
+                    walk.with(
+                        new MirrorPace(
+                            paused && (purpose == WalkStore.Purpose.SEND || !walk.isDone()),
+                            bytes,
+                            objects))));
   }
 }

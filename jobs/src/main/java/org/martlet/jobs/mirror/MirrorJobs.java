@@ -2,6 +2,7 @@ package org.martlet.jobs.mirror;
 
 import com.google.common.base.Splitter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,18 +12,17 @@ import java.util.stream.Stream;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.mirror.Mirror;
-import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.RowNames;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Runner;
 import org.martlet.jobs.mirror.WalkStore.Purpose;
-import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.FewAtOnce;
-import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.wiring.StorageService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The walks of all mirrors, and a proxy's part in them.
 ///
@@ -33,6 +33,7 @@ import org.martlet.storageservice.wiring.StorageService;
 public final class MirrorJobs implements StoredJobs, AutoCloseable {
   public static final String KIND = "mirror";
 
+  private static final Logger LOG = LoggerFactory.getLogger(MirrorJobs.class);
   private static final int AT_ONCE = 16;
 
   private final Sides sides;
@@ -52,12 +53,8 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
   }
 
   public static MirrorJobs over(StorageService service) {
-    SmallObjects walks = service.own().in(Mirrors.ACCOUNT, "walks", MirrorFinding.MAX_DOCUMENT);
     return new MirrorJobs(
-        new ClusterSides(service, service.mirroring()),
-        new WalkStore(
-            walks, service.mirrorGaps(), service.mirrorRefusals(), service.cluster().timing()),
-        Runner.BEAT);
+        new ClusterSides(service, service.mirroring()), WalkStore.over(service), Runner.BEAT);
   }
 
   /// @param beside the share of the transfers that clients leave
@@ -106,6 +103,25 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
         Purpose.SEND,
         old -> old.filter(walk -> walk.waiting().isPresent()).map(walk -> walk.with(walk.pace())));
     visit(listed);
+  }
+
+  /// Breaks a mirror that has been held up since a moment, so that it keeps no tombstones.
+  public void limit(ObjectPath bucket, String id, Instant earliest) throws InterruptedException {
+    Optional<MirrorView> view = view(bucket, id).filter(found -> found.isHeldUpSince(earliest));
+    if (view.isPresent()) {
+      LOG.warn(
+          "breaking the mirror {} of {}, which has been incomplete for longer than hold_limit",
+          id,
+          bucket);
+      sides.breakOff(bucket, view.get().mirror());
+    }
+  }
+
+  private Optional<MirrorView> view(ObjectPath bucket, String id) throws InterruptedException {
+    Optional<Mirror> mirror = sides.settings(bucket).mirrors().find(id);
+    return mirror.isEmpty()
+        ? Optional.empty()
+        : MirrorView.read(Listed.of(bucket, mirror.get()), sides, store);
   }
 
   /// Begins a comparison, unless one is under way.
@@ -181,11 +197,10 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
       Listed listed = Listed.of(bucket, mirror);
       for (Purpose purpose :
           mirror.broken() ? List.of(Purpose.VERIFY) : List.of(Purpose.values())) {
-        store
-            .walk(listed, purpose)
-            .read()
-            .filter(walk -> !walk.isDone())
-            .ifPresent(walk -> open.add(new ListedWalk(store, listed, purpose, walk)));
+        Optional<MirrorWalk> walk = store.walk(listed, purpose).read();
+        // The job that sends has no end: its pace is also that of the queues.
+        (purpose == Purpose.SEND ? walk : walk.filter(last -> !last.isDone()))
+            .ifPresent(last -> open.add(new ListedWalk(store, listed, purpose, last)));
       }
     }
     return open;

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.MirrorBacklogs;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorStatus.MirrorState;
 import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -79,6 +80,16 @@ record MirrorView(
             .isPresent();
   }
 
+  /// Whether its own trouble, or a pause, has kept it from a complete walk since that moment. One
+  /// that only waits for its bucket's sources does complete its walks.
+  boolean isHeldUpSince(Instant moment) {
+    return open()
+        .map(MirrorWalk::openSince)
+        .or(() -> walk.filter(last -> last.pace().paused()).map(last -> last.plan().started()))
+        .filter(since -> !mirror.broken() && since.isBefore(moment))
+        .isPresent();
+  }
+
   Optional<MirrorWalk> open() {
     return walk.filter(
         last ->
@@ -119,8 +130,11 @@ record MirrorView(
     if (queued.changes() > 0) {
       return MirrorState.SENDING;
     }
-    return refusals.more() || !refusals.listed().isEmpty() || differences() > 0
-        ? MirrorState.INCOMPLETE
+    if (refusals.more() || !refusals.listed().isEmpty() || differences() > 0) {
+      return MirrorState.INCOMPLETE;
+    }
+    return mirror.rules().stream().anyMatch(MirrorRule::isSuspended)
+        ? MirrorState.PAUSED
         : MirrorState.IN_SYNC;
   }
 }

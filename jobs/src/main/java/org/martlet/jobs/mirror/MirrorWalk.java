@@ -14,21 +14,16 @@ record MirrorWalk(
     Instant openSince,
     WalkProgress progress,
     Optional<Waiting> waiting,
-    Pace pace,
+    MirrorPace pace,
     String worker,
     long beat)
     implements StoredJob {
   /// Why the last turn could not go on.
   record Waiting(String reason, int turns, Instant until) {}
 
-  /// What an operator has set. It stays for later walks.
-  record Pace(boolean paused, long bytesPerSecond, long objectsPerSecond) {
-    static final Pace FREE = new Pace(false, 0, 0);
-  }
-
   static MirrorWalk of(WalkPlan plan) {
     return new MirrorWalk(
-        plan, plan.started(), WalkProgress.START, Optional.empty(), Pace.FREE, "", 0);
+        plan, plan.started(), WalkProgress.START, Optional.empty(), MirrorPace.FREE, "", 0);
   }
 
   /// What has failed stays due.
@@ -60,7 +55,7 @@ record MirrorWalk(
 
   @Override
   public boolean isRunning() {
-    return !isDone() && !pace.paused;
+    return !isDone() && !pace.paused();
   }
 
   MirrorWalk at(WalkProgress made, Optional<Waiting> obstacle, String by) {
@@ -68,7 +63,7 @@ record MirrorWalk(
   }
 
   /// Takes it from its worker, and ends its wait.
-  MirrorWalk with(Pace other) {
+  MirrorWalk with(MirrorPace other) {
     return new MirrorWalk(plan, openSince, progress, Optional.empty(), other, "", beat + 1);
   }
 }

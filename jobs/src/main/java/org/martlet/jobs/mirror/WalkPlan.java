@@ -45,10 +45,14 @@ record WalkPlan(
                     .filter(inflow -> !inflow.bucketId().equals(mirror.targetId()))
                     .map(inflow -> inflow.completeUntil(bucket::header)),
                 BucketImport.of(bucket)
-                    .filter(BucketImport::isOpen)
+                    .filter(BucketImport::needsTombstones)
                     .map(open -> Timestamp.ZERO)
                     .stream())
             .toList();
+    Timestamp latest =
+        mirror.rules().stream().anyMatch(rule -> rule.awaitsRemovals(now))
+            ? Timestamp.ZERO
+            : Timestamp.of(now.minus(LATE_CLOCKS));
     boolean isDeep =
         repairs
             || hasUnlistedRefusals
@@ -60,7 +64,7 @@ record WalkPlan(
         gaps,
         repairs,
         isDeep ? Timestamp.ZERO : mirror.completeUntil(),
-        upstream.stream().reduce(Timestamp.of(now.minus(LATE_CLOCKS)), Comparators::min));
+        upstream.stream().reduce(latest, Comparators::min));
   }
 
   /// What the destination is told. With [#until], mirrors that form a circle would wait for each

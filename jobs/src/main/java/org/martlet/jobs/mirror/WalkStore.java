@@ -7,13 +7,16 @@ import java.util.Locale;
 import java.util.Optional;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.runtime.Timing;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.mirror.MirrorGaps;
 import org.martlet.storageservice.mirror.MirrorRefusals;
+import org.martlet.storageservice.mirror.Mirrors;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
+import org.martlet.storageservice.wiring.StorageService;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
@@ -38,6 +41,14 @@ record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals,
     String word() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  static WalkStore over(StorageService service) {
+    return new WalkStore(
+        service.own().in(Mirrors.ACCOUNT, "walks", MirrorFinding.MAX_DOCUMENT),
+        service.mirrorGaps(),
+        service.mirrorRefusals(),
+        service.cluster().timing());
   }
 
   StoredDocument<MirrorWalk> walk(Listed of, Purpose purpose) {

@@ -72,7 +72,7 @@ final class Walker {
     Optional<MirrorWalk> comparison = view.get().comparison();
     comparison
         .filter(MirrorWalk::isRunning)
-        .flatMap(next -> turn(listed, mirror, Purpose.VERIFY, comparison, next))
+        .flatMap(next -> turn(listed, mirror.resumed(), Purpose.VERIFY, comparison, next))
         .ifPresent(due::add);
     if (due.isEmpty() && isProbeDue(listed, now)) {
       Turns.Task probe =

@@ -8,6 +8,7 @@ import static org.martlet.jobs.mirror.MemorySides.BUCKET;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -258,6 +259,56 @@ class MirrorJobsTest {
         old -> old.map(walk -> walk.at(walk.progress(), Optional.empty(), "dead")));
     assertThat(after(0)).isEmpty();
     assertThat(after(1)).containsExactly("c", "d");
+  }
+
+  private void limitTo(int days) throws InterruptedException {
+    jobs.limit(BUCKET, sides.mirror().id(), daysAgo(days).toInstant());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOutageOrAPauseBeyondTheLimitBreaksTheMirror(boolean isPause) throws Exception {
+    after(0);
+    sides.isDownAt = name -> !isPause;
+    if (isPause) {
+      jobs.list().getFirst().pause();
+    }
+    after(7);
+    after(80);
+    limitTo(90);
+    assertThat(status().state()).isEqualTo(isPause ? MirrorState.PAUSED : MirrorState.STUCK);
+    after(11);
+    limitTo(90);
+    assertThat(status().state()).isEqualTo(MirrorState.BROKEN);
+  }
+
+  @Test
+  void aMirrorThatOnlyWaitsForAnImportIsNotBrokenAndGoesOnWhenThatIsStopped() throws Exception {
+    var open =
+        new BucketImport(BucketImport.State.COPYING, "old", "", "b", daysAgo(0), daysAgo(0), false);
+    open.settings().forEach(sides.settings::set);
+    after(0);
+    now = now.plus(Duration.ofDays(100));
+    limitTo(90);
+    open.in(BucketImport.State.STOPPED).settings().forEach(sides.settings::set);
+    after(0);
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
+  }
+
+  @Test
+  void aDisabledRuleKeepsItsRemovalsForThirtyDays() throws Exception {
+    after(0);
+    Timestamp held = daysAgo(2);
+    MirrorRule on = sides.mirror().rules().getFirst();
+    var off =
+        new MirrorRule(on.id(), false, 0, on.filter(), on.options(), "", "", Map.of(), daysAgo(-1));
+    sides.store(sides.mirror().withRules(List.of(off.withOrigin(daysAgo(0))), daysAgo(-1)));
+    after(29);
+    assertThat(status().state()).isEqualTo(MirrorState.PAUSED);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(held);
+    after(7);
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
   }
 
   @Test

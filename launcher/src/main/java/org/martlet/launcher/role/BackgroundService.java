@@ -15,6 +15,7 @@ import org.martlet.background.AccountReaper;
 import org.martlet.background.DeletedAccounts;
 import org.martlet.background.Expirer;
 import org.martlet.background.ExpiringSource;
+import org.martlet.background.HoldLimit;
 import org.martlet.background.HorizonWatch;
 import org.martlet.background.HttpMisplacedSource;
 import org.martlet.background.LocalDevice;
@@ -173,7 +174,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     HorizonWatch horizon =
         new HorizonWatch(
             Backends.over(cluster.view(runtime.clock()), wire, runtime.clock()),
-            storage::holds,
+            new HoldLimit(cluster.health().holdLimit(), storage::jobs),
             replication.reclaimPause(),
             runtime.clock());
     Wiring wiring = new Wiring(replication.reclaimAge(), cluster, wire, replicator, horizon);

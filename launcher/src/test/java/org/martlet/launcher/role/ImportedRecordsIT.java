@@ -26,6 +26,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.martlet.background.HoldLimit;
 import org.martlet.background.HorizonWatch;
 import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
@@ -57,6 +58,7 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.jobs.wiring.Jobs;
 import org.martlet.proxyserver.ProxyServerConfig;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.MemorySource;
@@ -67,6 +69,7 @@ import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.copy.NameCopy;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.wiring.StorageService;
@@ -84,6 +87,7 @@ class ImportedRecordsIT extends NodeCase {
   private final MemorySource.Bucket old = source.bucket("old");
   private HttpServer receiver;
   private StorageService service;
+  private Jobs jobs;
 
   ImportedRecordsIT() {
     super("");
@@ -145,10 +149,12 @@ class ImportedRecordsIT extends NodeCase {
                 root.resolve("proxy-server.toml"),
                 ProxyServerConfig::read);
     service = ProxyService.storageOfNode(proxy.config().encryption(), cluster, runtime);
+    jobs = Jobs.over(service);
   }
 
   @Override
   void stopServers() {
+    jobs.close();
     service.close();
     super.stopServers();
   }
@@ -363,8 +369,12 @@ class ImportedRecordsIT extends NodeCase {
     awaitReclaim(bucket, during);
   }
 
+  private HoldLimit limit(int days) {
+    return new HoldLimit(Duration.ofDays(days), () -> jobs);
+  }
+
   private Optional<Instant> horizonAfterReleases() throws Exception {
-    try (var watch = new HorizonWatch(devices, service::holds, Duration.ZERO, runtime.clock())) {
+    try (var watch = new HorizonWatch(devices, limit(90), Duration.ZERO, runtime.clock())) {
       watch.read();
       Optional<Instant> before = watch.known().heldSince();
       watch.read();
@@ -430,6 +440,45 @@ class ImportedRecordsIT extends NodeCase {
 
   @Test
   @Order(4)
+  void whatHasHeldDeletionsForTooLongIsStoppedBeforeTheyGo() throws Exception {
+    var longAgo = new ClusterCaller("open", daysAgo(91).toInstant());
+    ObjectPath forgotten = create("forgotten");
+    ObjectPath attached = create("attached");
+    ObjectPath receiving = create("abandoned");
+    service.imports().begin(longAgo, forgotten, "old", "", "old", BucketImport.State.COPYING);
+    NameCopy underWay = service.copies().into(caller(), forgotten, source);
+    service.imports().begin(longAgo, attached, "old", "", "old", BucketImport.State.ATTACHED);
+    service
+        .inflows()
+        .open(longAgo, receiving, new Inflow("5".repeat(16), "6".repeat(16), daysAgo(91)));
+
+    assertThat(horizonAfterReleases().orElseThrow()).isAfter(daysAgo(1).toInstant());
+
+    assertThat(service.inflows().of(receiving)).isEmpty();
+    assertThat(service.imports().of(attached).orElseThrow().state())
+        .isEqualTo(BucketImport.State.ATTACHED);
+    assertThatThrownBy(() -> underWay.copy("plain")).hasMessageContaining("was stopped");
+    assertThatThrownBy(() -> copy(forgotten, NAMES)).hasMessageContaining("was stopped");
+    assertThatThrownBy(
+            () -> service.imports().change(caller(), forgotten, BucketImport.State.STARTED))
+        .hasMessageContaining("was stopped");
+    assertThatThrownBy(
+            () ->
+                service
+                    .imports()
+                    .begin(caller(), forgotten, "old", "", "old", BucketImport.State.COPYING))
+        .hasMessageContaining("was stopped");
+    assertThat(status().path("warnings").toString())
+        .contains("AUTH_forgotten/c from old was stopped");
+
+    end(forgotten);
+    end(attached);
+    assertThat(status().path("warnings").toString()).doesNotContain("IMPORT_OPEN");
+    assertThat(horizonAfterReleases()).isEmpty();
+  }
+
+  @Test
+  @Order(5)
   void theHoldOfADeletedBucketIsReleased() throws Exception {
     send("DELETE", begin("gone"), "");
     begin("open");
@@ -437,7 +486,7 @@ class ImportedRecordsIT extends NodeCase {
     try (var watch =
         new HorizonWatch(
             devices,
-            service::holds,
+            limit(90),
             Duration.ZERO,
             Timing.of(InstantSource.offset(runtime.clock(), Duration.ofHours(2))))) {
       watch.read();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.mirror.MirrorCommand;
 import org.martlet.cli.restore.RestoreBucketCommand;
+import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.runtime.Waiting;
@@ -146,6 +148,64 @@ class MirrorCommandsIT {
     mirror(0, "resync cut --yes");
     mirror(0, "status cut --wait");
     assertThat(there.get("/cut/a").body()).isEqualTo("x");
+  }
+
+  @Test
+  void aBacklogIsPausedAndLimitedAndArrivesWhole() throws Exception {
+    create("slow");
+    here.replicate("slow", "far", Site.ALL);
+    assertThat(mirror(0, "status slow --wait"))
+        .containsPattern("in sync +0 +0 s")
+        .contains("behind");
+    String job =
+        Pattern.compile("mirror/\\S+/slow/\\w+/send")
+            .matcher(jobs(""))
+            .results()
+            .findAny()
+            .orElseThrow()
+            .group();
+    assertThat(here.run(0, new MirrorCommand(), "status")).doesNotContain("complete until");
+    jobs("PAUSE " + job);
+    IntStream.range(0, 4).forEach(i -> here.put("/slow/" + i, "body"));
+    Waiting.await("an old backlog", () -> mirror(1, "status slow --wait").contains("at least 2 s"));
+    assertThat(there.get("/slow").body()).doesNotContain("<Key>");
+
+    jobs("RATE " + job + " --objects-per-second 1");
+    jobs("RESUME " + job);
+    Waiting.await("the first object", () -> there.get("/slow").body().contains("<Key>"));
+    assertThat(mirror(0, "status slow")).contains("sending");
+    mirror(0, "status slow --wait");
+    mirror(0, "verify slow");
+  }
+
+  private String jobs(String line) {
+    return here.run(0, new JobsCommand(), line);
+  }
+
+  @Test
+  void whatChangesWhileARuleIsDisabledIsNamedAndArrivesLater() {
+    create("off");
+    there.run(0, new MirrorCommand(), "accept-removals off");
+    here.put("/off/before", "x");
+    here.replicate("off", "far", REMOVALS);
+    here.put("/off/hidden", "x");
+    String removed = here.put("/off/removed", "x");
+    mirror(0, "status off --wait");
+    here.s3(
+        "PUT",
+        "/off?replication",
+        Site.configuration("far", "off", REMOVALS).replaceFirst("Enabled", "Disabled"));
+    here.put("/off/new", "x");
+    here.s3("DELETE", "/off/hidden", "");
+    here.s3("DELETE", "/off/removed?versionId=" + removed, "");
+    assertThat(mirror(1, "status off --wait")).contains("paused", "disabled");
+    assertThat(mirror(1, "verify off"))
+        .contains("new, version", "hidden, version", "removed, version");
+
+    here.replicate("off", "far", REMOVALS);
+    mirror(0, "verify off");
+    mirror(0, "status off --wait");
+    assertThat(there.get("/off").body()).contains("<Key>new<").containsOnlyOnce("<Key>");
   }
 
   @Test

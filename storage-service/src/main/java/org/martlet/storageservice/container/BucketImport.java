@@ -34,6 +34,8 @@ public record BucketImport(
     ATTACHED,
     /// Misses read through, and clients can write.
     STARTED,
+    /// It has been open for too long. No copy is accepted, but it can still be verified.
+    STOPPED,
     /// No copy is accepted. The record stays, because old version ids need it.
     ENDED
   }
@@ -42,7 +44,10 @@ public record BucketImport(
   ///
   /// @throws Failure `UNAVAILABLE` if this release does not understand the record
   public static Optional<BucketImport> of(ContainerInfo container) {
-    return Optional.ofNullable(container.header(ListingAttributes.IMPORT)).map(BucketImport::parse);
+    String stopped = container.header(ListingAttributes.IMPORT_STOPPED);
+    return Optional.ofNullable(container.header(ListingAttributes.IMPORT))
+        .map(BucketImport::parse)
+        .map(record -> record.begun.internal().equals(stopped) ? record.in(State.STOPPED) : record);
   }
 
   /// The same from the response of a replica.
@@ -70,6 +75,17 @@ public record BucketImport(
           Failure.Kind.UNAVAILABLE,
           "This server does not understand the bucket's import. Upgrade it.");
     }
+  }
+
+  /// What stores it. To storage services and earlier releases, a stopped import has ended.
+  public Headers settings() {
+    return switch (state) {
+      case STOPPED ->
+          in(State.ENDED).settings().set(ListingAttributes.IMPORT_STOPPED, begun.internal());
+      case ENDED ->
+          Headers.of(ListingAttributes.IMPORT, text(), ListingAttributes.IMPORT_STOPPED, "");
+      case COPYING, ATTACHED, STARTED -> Headers.of(ListingAttributes.IMPORT, text());
+    };
   }
 
   /// The value of [ListingAttributes#IMPORT].
@@ -110,6 +126,7 @@ public record BucketImport(
 
   @Override
   public void mustHold(ContainerInfo container) {
+    of(container).ifPresent(BucketImport::mustNotBeStopped);
     if (of(container).filter(now -> now.isOpen() && now.floor.equals(floor)).isEmpty()) {
       throw new Failure(Failure.Kind.CONFLICT, "The bucket's import has ended.");
     }
@@ -119,11 +136,29 @@ public record BucketImport(
     return state != State.ENDED;
   }
 
+  public boolean needsTombstones() {
+    return isOpen() && state != State.STOPPED;
+  }
+
+  /// @throws Failure `INVALID`
+  public void mustNotBeStopped() {
+    if (state == State.STOPPED) {
+      throw new Failure(
+          Failure.Kind.INVALID,
+          "The import of %s was stopped, because it was open for longer than hold_limit. End it with 'martlet import cancel %s'. 'martlet import run --again' then copies the rest, and may bring back what was deleted here."
+              .formatted(bucket, remote));
+    }
+  }
+
   public boolean readsThrough() {
     return state == State.ATTACHED || state == State.STARTED;
   }
 
   public BucketImport in(State other) {
     return new BucketImport(other, remote, account, bucket, begun, floor, lockable);
+  }
+
+  public BucketImport begunAt(Timestamp clock) {
+    return new BucketImport(state, remote, account, bucket, clock, floor, lockable);
   }
 }

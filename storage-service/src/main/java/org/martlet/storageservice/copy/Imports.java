@@ -19,12 +19,16 @@ import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.policy.Action;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Begins, changes and ends the imports of buckets. Every proxy knows a change when it returns.
 ///
 /// - Errors: a [Failure], or the caller's own exception unless it is an operator.
 /// - Threads: any; blocks.
 public final class Imports {
+  private static final Logger LOG = LoggerFactory.getLogger(Imports.class);
+
   private final Containers containers;
   private final Holds holds;
   private final Predicate<BucketImport> hasAcls;
@@ -72,6 +76,7 @@ public final class Imports {
             "The bucket %s is being imported from %s of the remote %s. Finish that import first."
                 .formatted(bucket.container(), open.bucket(), open.remote()));
       }
+      open.mustNotBeStopped();
       return open.readsThrough() || open.state() == state
           ? open
           : store(caller, bucket, open.in(state));
@@ -97,11 +102,35 @@ public final class Imports {
         BucketImport.of(allowed(caller, bucket))
             .filter(record -> record.isOpen() || record.state() == state)
             .orElseThrow(() -> noImport(bucket));
+    if (state != BucketImport.State.ENDED) {
+      known.mustNotBeStopped();
+    }
     BucketImport changed = store(caller, bucket, known.in(state));
     if (!changed.isOpen()) {
-      holds.release(Hold.of(bucket, changed), caller.at());
+      holds.release(Hold.of(bucket, known), caller.at());
     }
     return changed;
+  }
+
+  /// Frees the tombstones of an import that has begun before a moment. It is stopped, unless its
+  /// bucket is attached: that has neither copies nor deletions, so its import just begins anew.
+  public void limit(Caller caller, ObjectPath bucket, Timestamp earliest)
+      throws InterruptedException {
+    BucketImport old =
+        of(bucket)
+            .filter(one -> one.needsTombstones() && earliest.isAfter(one.begun()))
+            .orElse(null);
+    if (old == null) {
+      return;
+    }
+    if (old.state() == BucketImport.State.ATTACHED) {
+      BucketImport anew = old.begunAt(Timestamp.of(caller.at()));
+      holds.add(Hold.of(bucket, anew));
+      store(caller, bucket, anew);
+    } else {
+      LOG.warn("stopping the import of {}, which has been open for longer than hold_limit", bucket);
+      holds.add(Hold.of(bucket, store(caller, bucket, old.in(BucketImport.State.STOPPED))));
+    }
   }
 
   private void mustHaveNoCopies(Caller caller, ObjectPath bucket, BucketImport earlier)
@@ -129,7 +158,7 @@ public final class Imports {
   private BucketImport store(Caller caller, ObjectPath bucket, BucketImport record)
       throws InterruptedException {
     ContainerInfo before = containers.known(bucket);
-    Headers changes = Headers.of(ListingAttributes.IMPORT, record.text());
+    Headers changes = record.settings();
     if (before.header(ListingAttributes.OPEN_AT_SOURCE) != null) {
       changes.set(ListingAttributes.OPEN_AT_SOURCE, record.readsThrough() ? "True" : "");
     } else if (record.readsThrough()

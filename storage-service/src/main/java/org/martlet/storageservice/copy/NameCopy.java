@@ -57,6 +57,7 @@ public final class NameCopy {
   }
 
   private Copied copy(String name, VersionPage first) throws SourceFault, InterruptedException {
+    record.mustNotBeStopped();
     if (record.state() == BucketImport.State.ATTACHED) {
       throw new Failure(
           Failure.Kind.INVALID,

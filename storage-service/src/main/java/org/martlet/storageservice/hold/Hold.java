@@ -14,7 +14,8 @@ import org.martlet.storageservice.container.ContainerInfo;
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Imports" and "The walk of a mirror".
 ///
-/// @param holder an import's remote; or `to:` or `from:`, and a mirror's id
+/// @param holder an import's remote, after `stopped:` if it is that; or `to:` or `from:`, and a
+// mirror's id
 public record Hold(Timestamp since, String holder, ObjectPath bucket) {
   public static final String ACCOUNT = ".imports";
   public static final String CONTAINER = "holds";
@@ -33,11 +34,16 @@ public record Hold(Timestamp since, String holder, ObjectPath bucket) {
   /// these last.
   public static final String ENDED = "ended/";
 
+  /// The prefix of those of stopped imports. They keep nothing, and only remind the operators.
+  public static final String STOPPED = "stopped/";
+
+  private static final String OF_STOPPED = "stopped:";
   private static final String TO = "to:";
   private static final String FROM = "from:";
 
   public static Hold of(ObjectPath bucket, BucketImport record) {
-    return new Hold(record.begun(), record.remote(), bucket);
+    String mark = record.state() == BucketImport.State.STOPPED ? OF_STOPPED : "";
+    return new Hold(record.begun(), mark + record.remote(), bucket);
   }
 
   public static Hold of(ObjectPath bucket, Mirror mirror, Timestamp since) {
@@ -55,8 +61,21 @@ public record Hold(Timestamp since, String holder, ObjectPath bucket) {
     return new Hold(Timestamp.parse(parts[1]), parts[2], ObjectPath.container(parts[3], parts[4]));
   }
 
+  /// The prefix of its name.
+  public String kind() {
+    if (holder.startsWith(OF_STOPPED)) {
+      return STOPPED;
+    }
+    return holder.startsWith(TO) ? SENDING : holder.startsWith(FROM) ? RECEIVING : OPEN;
+  }
+
+  /// The import's remote, or the mirror's id.
+  public String holderName() {
+    return holder.substring(holder.indexOf(':') + 1);
+  }
+
   String name() {
-    return name(holder.startsWith(TO) ? SENDING : holder.startsWith(FROM) ? RECEIVING : OPEN);
+    return name(kind());
   }
 
   String name(String prefix) {
@@ -69,7 +88,7 @@ public record Hold(Timestamp since, String holder, ObjectPath bucket) {
     if (holder.startsWith(TO)) {
       return settings
           .mirrors()
-          .find(holder.substring(TO.length()))
+          .find(holderName())
           .filter(mirror -> !mirror.broken() && !mirror.completeUntil().isAfter(since))
           .isPresent();
     }
@@ -77,7 +96,8 @@ public record Hold(Timestamp since, String holder, ObjectPath bucket) {
       return inflowIn(settings).isPresent();
     }
     return BucketImport.of(settings)
-        .filter(record -> record.isOpen() && record.begun().equals(since))
+        .filter(record -> record.isOpen() && !record.begun().isAfter(since))
+        .filter(record -> of(bucket, record).kind().equals(kind()))
         .isPresent();
   }
 

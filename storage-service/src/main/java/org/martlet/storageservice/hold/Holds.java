@@ -72,7 +72,9 @@ public record Holds(Containers containers, SmallObjects objects, DeviceFormats s
   /// Lets a hold end in a day, unless it is needed.
   public void release(Hold hold, Instant now) throws InterruptedException {
     if (!hold.isNeededBy(containers.known(hold.bucket()))) {
-      objects.write(hold.name(Hold.ENDED), new byte[0], Optional.of(now.plus(AFTER_END)));
+      if (!hold.kind().equals(Hold.STOPPED)) {
+        objects.write(hold.name(Hold.ENDED), new byte[0], Optional.of(now.plus(AFTER_END)));
+      }
       objects.delete(hold.name());
     }
   }

@@ -3,7 +3,6 @@ package org.martlet.storageservice.mirror;
 import com.google.common.base.Preconditions;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
@@ -173,8 +172,7 @@ public final class Mirrors {
                   .filter(old -> old.target().equals(target))
                   .findAny()
                   .orElseGet(() -> create(target, free, now));
-          List<MirrorRule> dated =
-              rules.stream().map(rule -> rule.addedAt(added(rule, mirror).orElse(now))).toList();
+          List<MirrorRule> dated = rules.stream().map(new RuleDates(mirror, now)::dated).toList();
           planned.add(dated.equals(mirror.rules()) ? mirror : mirror.withRules(dated, now));
         });
     return planned;
@@ -197,23 +195,6 @@ public final class Mirrors {
         0,
         false,
         Timestamp.ZERO);
-  }
-
-  /// A rule is as old as the oldest one that it overlaps, so that a change drops nothing that is
-  /// pending. One that asks for more existing versions is new.
-  private static Optional<Timestamp> added(MirrorRule rule, Mirror before) {
-    String prefix = rule.filter().prefix().orElse("");
-    return before.rules().stream()
-        .filter(
-            old ->
-                rule.has(MirrorRule.Option.EXISTING)
-                    ? old.concerns(prefix)
-                        && old.filter().takes(rule.filter().tags())
-                        && old.options().containsAll(rule.options())
-                    : old.concerns(prefix)
-                        || (old.enabled() && rule.concerns(old.filter().prefix().orElse(""))))
-        .map(MirrorRule::added)
-        .min(Comparator.naturalOrder());
   }
 
   private static Headers order(Mirror mirror) {

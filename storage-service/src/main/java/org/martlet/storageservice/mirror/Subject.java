@@ -46,7 +46,7 @@ public record Subject(
         .filter(
             rule ->
                 rule.has(MirrorRule.Option.EXISTING)
-                    || (!ForeignClock.is(clock) && (isQueued || !rule.added().isAfter(latest))));
+                    || (!ForeignClock.is(clock) && (isQueued || !rule.origin().isAfter(latest))));
   }
 
   /// Whether a delete marker is of a kind that travels. The clock of `null` does not tell who wrote
