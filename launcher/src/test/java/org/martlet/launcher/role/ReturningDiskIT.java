@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Place;
+import org.martlet.common.device.LastPass;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.CodedBody;
@@ -71,6 +72,8 @@ class ReturningDiskIT extends NodeCase {
 
     Waiting.await(
         "replication", () -> body(1, "whole").isPresent() && body(2, "whole").isPresent());
+    // They know that they are old images, and fetch what they lack before they can outvote d0.
+    Waiting.await("the votes of d1 and d2", () -> hasVote("d1") && hasVote("d2"));
     assertAcknowledgedObjects();
     Waiting.await("the good form on d0", () -> body(0, "o").isEmpty() && head(moved).isLive());
     Waiting.await(
@@ -107,6 +110,10 @@ class ReturningDiskIT extends NodeCase {
     // The policy is `available`, so this read tries a write-back from d0.
     assertThat(request("GET", "/v1" + C + "new", "").statusCode()).isIn(404, 503);
     assertThat(body(1, "new")).isEmpty();
+  }
+
+  private boolean hasVote(String device) {
+    return Files.exists(root.resolve("devices/" + device + "/object-0.whole" + LastPass.SUFFIX));
   }
 
   private void putCold(String object) throws Exception {

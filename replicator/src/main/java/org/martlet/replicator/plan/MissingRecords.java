@@ -18,7 +18,10 @@ import org.martlet.common.ring.RingDevice;
 public final class MissingRecords {
   static final int MOST = 1_000;
 
-  private final Map<RecordEntry, RingDevice> found = new LinkedHashMap<>();
+  /// @param entry with its sequence on that peer
+  private record Holding(RingDevice peer, RecordEntry entry) {}
+
+  private final Map<RecordEntry, Holding> found = new LinkedHashMap<>();
   private boolean wanted;
   private boolean hasOutdated;
 
@@ -39,8 +42,8 @@ public final class MissingRecords {
         // Sequences differ between devices that have the same.
         found.merge(
             new RecordEntry(entry.name(), entry.clocks(), 0),
-            peer,
-            BinaryOperator.minBy(nearestFirst));
+            new Holding(peer, entry),
+            BinaryOperator.minBy(Comparator.comparing(Holding::peer, nearestFirst)));
         wanted = found.size() <= MOST;
       }
     }
@@ -61,8 +64,9 @@ public final class MissingRecords {
   /// The missing records, each with the nearest of the devices that have it.
   public synchronized Map<RingDevice, List<RecordEntry>> byPeer() {
     Map<RingDevice, List<RecordEntry>> byPeer = new LinkedHashMap<>();
-    found.forEach(
-        (entry, peer) -> byPeer.computeIfAbsent(peer, each -> new ArrayList<>()).add(entry));
+    for (Holding one : found.values()) {
+      byPeer.computeIfAbsent(one.peer, each -> new ArrayList<>()).add(one.entry);
+    }
     return byPeer;
   }
 }
