@@ -164,6 +164,8 @@ class S3ArgumentsTest {
         "PUT /b/k If-Unmodified-Since:x",
         "PUT /b/k x-amz-if-match-size:1",
         "PUT /b/k x-amz-write-offset-bytes:1",
+        "PUT /b/k x-amz-object-lock-event-hold:ON",
+        "POST /b/k?uploads x-amz-object-lock-event-hold-duration-days:1",
         "PUT /b/k x-amz-website-redirect-location:/b",
         "PUT /b/k x-amz-copy-source:b/c x-amz-copy-source-server-side-encryption-key:k",
         "PUT /b/k x-amz-server-side-encryption-kms-key-id:k",

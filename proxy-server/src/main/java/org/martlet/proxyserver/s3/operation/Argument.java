@@ -50,7 +50,11 @@ enum Argument {
   METADATA(In.HEADER, "x-amz-meta-*", "x-amz-storage-class"),
   ACL(In.HEADER, "x-amz-acl", "x-amz-grant-*"),
   TAGS(In.HEADER, "x-amz-tagging"),
-  LOCK(In.HEADER, "x-amz-object-lock-*"),
+  LOCK(
+      In.HEADER,
+      "x-amz-object-lock-legal-hold",
+      "x-amz-object-lock-mode",
+      "x-amz-object-lock-retain-until-date"),
   /// Swift's.
   EXPIRY(In.HEADER, "x-delete-at", "x-delete-after"),
   BYPASS(In.HEADER, "x-amz-bypass-governance-retention"),
@@ -77,6 +81,7 @@ enum Argument {
       "x-amz-bucket-namespace",
       "x-amz-copy-source-server-side-encryption-*",
       "x-amz-if-match-*",
+      "x-amz-object-lock-*",
       "x-amz-rename-source*",
       "x-amz-server-side-encryption*",
       "x-amz-website-redirect-location",
