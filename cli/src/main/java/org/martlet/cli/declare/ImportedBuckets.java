@@ -247,7 +247,7 @@ final class ImportedBuckets {
     if (!others.isEmpty()) {
       run.warn(
           "account " + run.account(),
-          "imported policies for all buckets also open those that are in no archive: "
+          "imported policies for all buckets also open those that are not imported: "
               + Stream.concat(
                       others.stream().limit(10), others.stream().skip(10).limit(1).map(any -> "…"))
                   .collect(Collectors.joining(", ")));

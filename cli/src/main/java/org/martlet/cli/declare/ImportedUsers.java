@@ -69,7 +69,9 @@ final class ImportedUsers {
   ///
   /// @param buckets those that come from the same MinIO
   static void planAll(Import run, IamExport export, Set<String> buckets) throws Refused {
-    new ImportedBuckets(run).warnOfOthers(buckets);
+    if (!export.policies().isEmpty()) {
+      new ImportedBuckets(run).warnOfOthers(buckets);
+    }
     export.notes().forEach(note -> run.plan().warn(Plan.NO_LINE, note));
     ImportedKeys keys = new ImportedKeys(run);
     keys.plan(export, new ImportedUsers(run, export, keys).plan());

@@ -113,15 +113,33 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
               parent(
                   document.name(),
                   Element.leaf("ObjectLockEnabled", one(document, "ObjectLockEnabled", ENABLED)));
-          if (document.all("Rule").isEmpty()) {
+          List<Element> period =
+              document.all("Rule").stream()
+                  .flatMap(rule -> rule.all("DefaultRetention").stream())
+                  .flatMap(standard -> standard.children().stream())
+                  .toList();
+          List<Element> known =
+              period.stream().filter(one -> one.name().matches("Mode|Days|Years")).toList();
+          period.stream()
+              .filter(one -> !known.contains(one))
+              .forEach(
+                  one ->
+                      notes.accept(
+                          "Object Lock: "
+                              + one.name()
+                              + " is left out, so new objects lack that protection"));
+          boolean hasOnlyOthers =
+              known.size() < period.size() && known.stream().allMatch(one -> one.is("Mode"));
+          if (document.all("Rule").isEmpty() || hasOnlyOthers) {
             return Optional.of(lock.document());
           }
-          String unit = document.find("Years").isEmpty() ? "Days" : "Years";
+          Element given = Element.of("DefaultRetention", known);
+          String unit = given.find("Years").isEmpty() ? "Days" : "Years";
           Element retention =
               parent(
                   "DefaultRetention",
-                  Element.leaf("Mode", one(document, "Mode", "GOVERNANCE|COMPLIANCE")),
-                  Element.leaf(unit, one(document, unit, "[1-9][0-9]{0,4}")));
+                  Element.leaf("Mode", one(given, "Mode", "GOVERNANCE|COMPLIANCE")),
+                  Element.leaf(unit, one(given, unit, "[1-9][0-9]{0,4}")));
           return Optional.of(lock.with(parent("Rule", retention)).document());
         });
   }

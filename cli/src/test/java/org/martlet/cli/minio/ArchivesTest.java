@@ -176,6 +176,26 @@ class ArchivesTest {
   }
 
   @Test
+  void aDefaultEventHoldIsNamedAndBecomesNoRetention() throws IOException {
+    assertThat(lockWithAnEventHold("<Days>30</Days>"))
+        .contains("<Days>30<")
+        .doesNotContain("Years");
+    assertThat(lockWithAnEventHold("")).contains("Enabled").doesNotContain("Rule");
+    assertThat(notes).hasSize(2).allMatch(note -> note.contains("DefaultEventHold is left out"));
+  }
+
+  private String lockWithAnEventHold(String period) throws IOException {
+    String lock =
+        """
+        <ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>
+        <DefaultEventHold><Years>7</Years></DefaultEventHold><Mode>COMPLIANCE</Mode>%s
+        </DefaultRetention></Rule></ObjectLockConfiguration>
+        """;
+    Archive archive = with(BUCKETS, "pics", "object-lock.xml", lock.replace("%s", period));
+    return new BucketExport(archive, "pics", notes::add).lock().orElseThrow();
+  }
+
+  @Test
   void whatTheClusterLacksIsNamed() throws IOException {
     assertThat(bucket("pics").encryption(false, false)).isEmpty();
     assertThat(bucket("pics").encryption(false, true)).isPresent();
