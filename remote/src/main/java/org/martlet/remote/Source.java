@@ -93,8 +93,8 @@ public interface Source {
   /// a request, for other objects; and empty if the source does not tell the sizes.
   List<SourcePart> parts(SourceVersion version) throws SourceFault;
 
-  /// Whether it makes the ETag of an encrypted upload from sealed ones, as MinIO does.
-  boolean sealsEtagsOfParts();
+  /// MinIO has ETags that only look like digests, and objects that it does not list.
+  boolean isMinio();
 
   /// The ZIP archive of one of MinIO's exports, without the remote's own secret; empty if the
   /// source is no MinIO.

@@ -1,6 +1,7 @@
 package org.martlet.remote;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -45,6 +46,7 @@ public record SourceVersion(
   ///     A range has none
   /// @param tagCount empty if the source does not tell it
   /// @param encryption such as `AES256` or `aws:kms`
+  /// @param otherLocks the names of the headers of locks that Martlet lacks, such as an event hold
   public record S3(
       Map<String, String> checksums,
       OptionalInt tagCount,
@@ -52,7 +54,8 @@ public record SourceVersion(
       boolean legalHold,
       String storageClass,
       Optional<String> encryption,
-      Optional<String> kmsKey)
+      Optional<String> kmsKey,
+      List<String> otherLocks)
       implements Details {
     public static final S3 PLAIN =
         new S3(
@@ -63,6 +66,17 @@ public record SourceVersion(
             "STANDARD",
             Optional.empty(),
             Optional.empty());
+
+    public S3(
+        Map<String, String> checksums,
+        OptionalInt tagCount,
+        Optional<Retained> retention,
+        boolean legalHold,
+        String storageClass,
+        Optional<String> encryption,
+        Optional<String> kmsKey) {
+      this(checksums, tagCount, retention, legalHold, storageClass, encryption, kmsKey, List.of());
+    }
   }
 
   /// The retention of Object Lock, in compliance mode or else in governance mode.

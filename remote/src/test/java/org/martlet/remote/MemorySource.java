@@ -72,6 +72,9 @@ public final class MemorySource implements Source {
     /// Whether it is listed, but reads find nothing.
     public boolean unserved;
 
+    /// Whether reads find it, but listings do not.
+    public boolean unlisted;
+
     /// Makes it a multipart upload, with the ETag of one.
     @SuppressWarnings("deprecation")
     public Stored inParts(int... sizes) {
@@ -214,7 +217,8 @@ public final class MemorySource implements Source {
       for (int i = from; i < stack.size(); i++) {
         Stored stored = stack.get(i);
         boolean marker = stored.body == null;
-        if ((!all && (i > 0 || marker))
+        if (stored.unlisted
+            || (!all && (i > 0 || marker))
             || (common != null && RowNames.compare(common, last.name()) <= 0)) {
           break;
         }
@@ -298,7 +302,7 @@ public final class MemorySource implements Source {
   }
 
   @Override
-  public boolean sealsEtagsOfParts() {
+  public boolean isMinio() {
     return isMinio;
   }
 

@@ -3,6 +3,7 @@ package org.martlet.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.remote.ScriptedStore.assertFails;
 
+import com.google.common.collect.ObjectArrays;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,20 @@ class S3SourceTest {
     source.mustShowLocks(version);
     source.mustShowLocks(version);
     assertThat(store.requests).hasSize(5);
+  }
+
+  @Test
+  void anEventHoldIsALockUntilItIsReleased() throws Exception {
+    String hold = "x-amz-object-lock-event-hold";
+    assertThat(otherLocks(hold, "ON", hold + "-duration-years", "7")).hasSize(2).contains(hold);
+    assertThat(otherLocks(hold, "OFF", hold + "-duration-years", "7")).isEmpty();
+    assertThat(otherLocks("x-amz-object-lock-legal-hold", "ON", "x-amz-object-lock-new", "1"))
+        .containsExactly("x-amz-object-lock-new");
+  }
+
+  private List<String> otherLocks(String... fields) throws SourceFault {
+    store.then(200, "", ObjectArrays.concat(HEAD, fields, String.class));
+    return ((SourceVersion.S3) source.describe(OBJECT).details()).otherLocks();
   }
 
   @Test

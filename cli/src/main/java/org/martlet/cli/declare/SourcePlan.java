@@ -188,6 +188,10 @@ public final class SourcePlan {
       warn(
           "the empty objects of folders are left out if they have a content type of their own, because SeaweedFS does not list them as versions; the folders' contents come");
     }
+    if (about.kind() == RemoteKind.MINIO) {
+      warn(
+          "MinIO does not list objects below 'a/' while it has an object or a version 'a', so those are left out; docs/run/migrate.md says how to find them");
+    }
     Optional<IamExport> people = people(source, about);
     if (options.root != null && !(people.isPresent() && people.get().hasRoot(options.root))) {
       throw new UserMistake(

@@ -1,9 +1,12 @@
 package org.martlet.cli.imports;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.jobs.imports.Selection;
+import org.martlet.jobs.imports.Tally;
 import org.martlet.proxyserver.jobs.ImportRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,20 +31,32 @@ final class FinishCommand extends ImportSubcommand {
           "Rely on the last 'import verify': nobody has written to the source since it began.")
   private boolean verified;
 
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "For the findings, as lines of JSON; default: import-REMOTE-PASS.jsonl, if there are too many to print.")
+  private Optional<Path> report = Optional.empty();
+
   @Override
   void run(ImportApi api, PrintWriter out) throws Refused {
     Selection selection = buckets.checked(api);
-    if (verified) {
-      api.status()
-          .filter(last -> last.purpose().verifies())
-          .map(ImportSheet::of)
-          .ifPresent(out::print);
+    Optional<ImportStatus> last =
+        verified
+            ? api.status().filter(status -> status.purpose().verifies())
+            : Optional.of(api.awaitEnd(api.verify(selection, limits.checked(), false), out));
+    if (last.isPresent()) {
+      Tally tally = last.get().tally();
+      out.print(ImportSheet.of(last.get()));
       out.flush();
-    } else {
-      ImportStatus status = api.awaitEnd(api.verify(selection, limits.checked(), false), out);
-      out.print(ImportSheet.of(status));
-      out.flush();
-      api.mustLeaveNothingOut(status);
+      if (!verified) {
+        api.mustLeaveNothingOut(last.get());
+      }
+      // The end of an import discards its report.
+      if (report.isPresent()
+          || (tally.problems() == 0 && tally.found() > tally.findings().size())) {
+        api.report(last.get(), report, out);
+      }
     }
     out.println(
         "The import of "

@@ -24,6 +24,7 @@ import org.martlet.jobs.imports.RemoteImport;
 import org.martlet.jobs.imports.RemoteImport.OpenBucket;
 import org.martlet.jobs.imports.RemoteImport.OpenBuckets;
 import org.martlet.jobs.imports.Selection;
+import org.martlet.jobs.imports.Tally;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.jobs.ImportRequests;
@@ -51,11 +52,12 @@ record ImportApi(UserApi proxy, String remote) {
     }
   }
 
-  ImportStatus copy(Selection selection, Limits.LimitChange limits) throws Refused {
+  ImportStatus copy(Selection selection, Limits.LimitChange limits, boolean removes)
+      throws Refused {
     return proxy.call(
         ImportRequests.COPY,
         new OfRemote(remote),
-        new ImportRequests.CopyOrder(Optional.of(selection), Optional.of(limits)));
+        new ImportRequests.CopyOrder(Optional.of(selection), Optional.of(limits), removes));
   }
 
   ImportStatus verify(Selection selection, Limits.LimitChange limits, boolean bytes)
@@ -125,7 +127,8 @@ record ImportApi(UserApi proxy, String remote) {
   }
 
   /// Writes lines of JSON: the status, and then each finding.
-  void report(ImportStatus status, Path file, PrintWriter told) throws Refused {
+  void report(ImportStatus status, Optional<Path> given, PrintWriter told) throws Refused {
+    Path file = given.orElse(Path.of("import-" + remote + "-" + status.pass() + ".jsonl"));
     long named = 0;
     try (var lines = Files.newBufferedWriter(file)) {
       lines.write(Json.text(status) + "\n");
@@ -149,27 +152,36 @@ record ImportApi(UserApi proxy, String remote) {
     told.println(
         "The report is in "
             + file
-            + (named
-                    < status.tally().problems()
-                        + status.tally().unserved()
-                        + status.tally().leftovers()
-                ? "; it names " + Words.count(named) + " of the problems."
+            + (named < status.tally().found()
+                ? "; it names " + Words.count(named) + " of the findings."
                 : "."));
   }
 
   /// The end of an import discards the report with their names.
   void mustLeaveNothingOut(ImportStatus status) throws Refused {
-    if (status.tally().unserved() > 0 && status.tally().problems() == 0) {
-      throw new Refused(
-          409,
-          "The import stays open, because the source lists objects that it does not serve. 'martlet import status %s --report FILE' has the names. If they have expired, finish with --verified."
-              .formatted(remote));
+    Tally tally = status.tally();
+    if (tally.problems() == 0) {
+      stopFor(
+          tally.conflicts(),
+          "changes here hide later writes at the source",
+          "Write or delete each here again as it should be, or keep this side and finish with --verified.");
+      stopFor(
+          tally.unserved(),
+          "the source lists objects that it does not serve",
+          "If they have expired, finish with --verified.");
+      stopFor(
+          tally.leftovers(),
+          "the source has deleted objects that are still here",
+          "Delete them here, or with 'martlet import run --remove-leftovers', or keep them and finish with --verified.");
     }
-    if (status.tally().leftovers() > 0 && status.tally().problems() == 0) {
+  }
+
+  private void stopFor(long count, String reason, String advice) throws Refused {
+    if (count > 0) {
       throw new Refused(
           409,
-          "The import stays open, because the source has deleted objects that are still here. 'martlet import status %s --report FILE' has the names. Delete them here, or keep them and finish with --verified."
-              .formatted(remote));
+          "The import stays open, because %s. 'martlet import status %s --report FILE' has the names. %s"
+              .formatted(reason, remote, advice));
     }
   }
 

@@ -50,8 +50,11 @@ final class ImportSheet {
       ofVerification(tally.counts(), status.purpose(), rows);
     }
     rows.put("changed here", objects(tally.changedHere(), "left as clients made them"));
+    rows.put("altered", objects(tally.altered(), "with something that cannot be kept here"));
+    rows.put("conflicts", objects(tally.conflicts(), "changed here and at the source"));
     rows.put("unserved", objects(tally.unserved(), "listed at the source but not served there"));
     rows.put("leftovers", objects(tally.leftovers(), "deleted at the source but still here"));
+    rows.put("removed", objects(tally.removed(), "deleted at the source and now here"));
     rows.put("problems", Words.count(tally.problems()));
     Sheet sheet = new Sheet().section("Import from " + status.remote()).rows(rows);
     tally.findings().forEach(finding -> sheet.line(finding.inWords()));
@@ -82,7 +85,7 @@ final class ImportSheet {
     rows.put(
         "not compared",
         (purpose == Purpose.VERIFY ? "any other bytes (see 'import verify --bytes'), " : "")
-            + "dates, storage classes, encryption, grants to named users");
+            + "dates, KMS keys, sizes of parts, objects that only clients here have written");
   }
 
   /// Empty for none.

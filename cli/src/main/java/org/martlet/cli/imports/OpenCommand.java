@@ -78,6 +78,12 @@ abstract class OpenCommand extends ImportSubcommand {
     @Option(names = "--no-wait", description = "Return when the copy has begun.")
     private boolean noWait;
 
+    @Option(
+        names = "--remove-leftovers",
+        description =
+            "Remove for good the copies of what the source has removed, unless a client has changed them here.")
+    private boolean removes;
+
     @Override
     void run(ImportApi api, PrintWriter out) throws Refused {
       Limits.LimitChange given = limits.checked();
@@ -85,7 +91,7 @@ abstract class OpenCommand extends ImportSubcommand {
       if (opened.isEmpty()) {
         return;
       }
-      ImportStatus status = api.copy(opened.get(), given);
+      ImportStatus status = api.copy(opened.get(), given, removes);
       boolean isOpen = status.purpose() != Purpose.REPAIR_ENDED;
       out.println(
           (isOpen

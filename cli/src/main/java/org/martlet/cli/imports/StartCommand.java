@@ -37,7 +37,7 @@ final class StartCommand extends ImportSubcommand {
           "No such bucket is attached. Run 'martlet import attach " + api.remote() + "' first.");
     }
     out.println("Clients can write to " + ImportSheet.count(started, "bucket") + ".");
-    api.copy(selection, given);
+    api.copy(selection, given, false);
     out.println("The cluster is copying. " + api.howToFollow());
   }
 }

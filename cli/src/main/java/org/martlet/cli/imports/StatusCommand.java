@@ -57,8 +57,7 @@ final class StatusCommand extends ImportSubcommand {
       list(api.buckets(), out);
     }
     if (report.isPresent()) {
-      api.report(
-          last.orElseThrow(() -> new Refused(404, "There is no report.")), report.get(), told);
+      api.report(last.orElseThrow(() -> new Refused(404, "There is no report.")), report, told);
     }
     out.flush();
     if (last.filter(ImportStatus::hasEnded).isPresent()) {

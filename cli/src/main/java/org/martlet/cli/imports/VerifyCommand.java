@@ -37,10 +37,7 @@ final class VerifyCommand extends ImportSubcommand {
     ImportStatus status =
         api.awaitEnd(api.verify(buckets.checked(api), limits.checked(), bytes), out);
     out.print(ImportSheet.of(status));
-    api.report(
-        status,
-        report.orElse(Path.of("import-" + api.remote() + "-" + status.pass() + ".jsonl")),
-        out);
+    api.report(status, report, out);
     out.flush();
     api.mustBeComplete(status);
   }

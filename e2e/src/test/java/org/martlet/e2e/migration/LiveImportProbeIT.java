@@ -79,7 +79,9 @@ class LiveImportProbeIT {
 
   private void finish(String remote) {
     operator.imports("status", remote, "--wait");
-    assertThat(operator.imports("finish", remote, "--objects-per-second=0"))
+    assertThat(
+            operator.imports(
+                "finish", remote, "--objects-per-second=0", "--report=" + work.resolve("report")))
         .contains("is finished");
     operator.run(new RemoteCommand(), 0, "remove", remote);
   }

@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.common.protocol.ForeignClock;
-import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
@@ -21,7 +20,9 @@ import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.copy.Depth;
+import org.martlet.storageservice.copy.Leftover;
 import org.martlet.storageservice.copy.NameCopy;
+import org.martlet.storageservice.copy.UnlistedNames;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// This cluster, and its remotes.
@@ -77,10 +78,15 @@ record ClusterSides(StorageService service) implements Sides {
   }
 
   @Override
-  public boolean isCopy(ObjectPath bucket, String name) throws InterruptedException {
-    ObjectPath path = ObjectPath.object(bucket.account(), String.valueOf(bucket.container()), name);
-    ObjectHead head = service.copies().writes().look(caller(), path, Optional.empty());
-    return head.isLive() && ForeignClock.is(head.data());
+  public void eachUnlisted(ObjectPath bucket, BucketImport of, UnlistedNames.Visitor visitor)
+      throws InterruptedException {
+    new UnlistedNames(service.copies().pins()).each(bucket, of, visitor);
+  }
+
+  @Override
+  public void leftovers(SourceName name, Source source, boolean removes, Consumer<Leftover> found)
+      throws SourceFault, InterruptedException {
+    service.copies().into(caller(), name.bucket(), source).leftovers(name.name(), removes, found);
   }
 
   @Override

@@ -22,12 +22,28 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
     MISSING,
     @JsonProperty("different")
     DIFFERENT,
+    /// A client's change here hides a later write at the source. It counts as no problem.
+    @JsonProperty("conflict")
+    CONFLICT,
     /// Swift lists it, but does not serve it. It may have expired, so it counts as no problem.
     @JsonProperty("unserved")
     UNSERVED,
     /// The source has deleted it since it was copied. It stays, and counts as no problem.
     @JsonProperty("leftover")
-    LEFTOVER
+    LEFTOVER,
+    /// It has arrived without something that cannot be kept here.
+    @JsonProperty("altered")
+    ALTERED,
+    /// A client has replaced, changed or removed it here.
+    @JsonProperty("changed_here")
+    CHANGED_HERE,
+    /// A leftover that the pass has removed.
+    @JsonProperty("removed")
+    REMOVED;
+
+    boolean isProblem() {
+      return this == FAILED || this == MISSING || this == DIFFERENT;
+    }
   }
 
   public Finding {
@@ -42,7 +58,7 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
   }
 
   public String inWords() {
-    return kind.name().toLowerCase(Locale.ROOT)
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
         + ": "
         + bucket
         + (name.isEmpty() ? "" : "/" + name)

@@ -25,13 +25,15 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
   /// @param checksContent false if a release has begun it that verified only attributes. Proxies
   ///     of that release do not know the field, and so leave later passes alone
   /// @param doubted buckets that have failed a comparison of bytes, and have passed none since
+  /// @param pruned buckets whose leftovers it removes
   record Pass(
       long number,
       Purpose purpose,
       Selection selection,
       boolean outdated,
       @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean checksContent,
-      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Selection> doubted) {
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Selection> doubted,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Selection> pruned) {
     boolean readsAllOf(ObjectPath bucket) {
       return purpose == Purpose.VERIFY_BYTES
           || doubted.filter(some -> some.has(bucket)).isPresent();
@@ -112,7 +114,14 @@ record ImportJob(Pass pass, Pace pace, Count count, Ranges ranges, String worker
 
   ImportJob outdated() {
     return new ImportJob(
-        new Pass(pass.number, pass.purpose, pass.selection, true, pass.checksContent, pass.doubted),
+        new Pass(
+            pass.number,
+            pass.purpose,
+            pass.selection,
+            true,
+            pass.checksContent,
+            pass.doubted,
+            pass.pruned),
         pace,
         count,
         ranges,

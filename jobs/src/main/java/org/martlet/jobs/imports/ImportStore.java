@@ -27,6 +27,7 @@ record ImportStore(SmallObjects objects, String remote, InstantSource clock) {
   static final String JOBS = "job/";
   static final int MAX_BYTES = 1 << 20;
   static final int PAGE = 100;
+  private static final long PAGES = 10_000_000;
   private static final int ATTEMPTS = 20;
   private static final int AT_ONCE = 8;
 
@@ -69,7 +70,13 @@ record ImportStore(SmallObjects objects, String remote, InstantSource clock) {
     return document(rangesOf(pass) + digits(number), NameRange.class);
   }
 
-  /// The numbers of stored ranges.
+  /// Stores a page of the report, after all ranges. A turn that repeats another replaces its pages.
+  void report(long pass, long range, long page, NameRange findings) throws InterruptedException {
+    objects.write(
+        range(pass, (range + 1) * PAGES + page).name(), Json.bytes(findings), Optional.empty());
+  }
+
+  /// The numbers of stored ranges and pages.
   List<Long> ranges(long pass, long from, int limit) throws InterruptedException {
     return below(rangesOf(pass), from == 0 ? "" : digits(from - 1), limit).stream()
         .map(Long::valueOf)

@@ -1,10 +1,15 @@
 package org.martlet.jobs.imports;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.jobs.Progress.Amount;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
@@ -17,7 +22,9 @@ import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.ContentCounts;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.copy.Depth;
+import org.martlet.storageservice.copy.Leftover;
 import org.martlet.storageservice.copy.NameCopy;
+import org.martlet.storageservice.copy.UnlistedNames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,6 +99,51 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
                     tally(name, version, sides.compare(name.bucket(), source, version, depth))));
   }
 
+  /// Copies and compares, or only compares, a name that only a client's read has revealed.
+  Tally unlisted(SourceName name, boolean copies, Depth depth) throws InterruptedException {
+    return attempt(
+        name,
+        source -> {
+          Optional<ListedVersion> current = UnlistedNames.current(source, name.of(), name.name());
+          if (current.isEmpty()) {
+            return Tally.ZERO;
+          }
+          Amount amount = new Amount(1, current.get().size());
+          var whole =
+              new SourceName(
+                  name.bucket(), name.of(), "", name.name(), List.of(current.get()), amount);
+          Tally tally = Tally.of(amount).plus(copies ? copy(whole, true) : Tally.ZERO);
+          return tally.problems() > 0
+              ? tally
+              : tally
+                  .plus(compare(whole, depth))
+                  .plus(
+                      name.finding(
+                          Finding.Kind.ALTERED,
+                          "",
+                          "The source serves it, but does not list it. Only its current version comes."));
+        });
+  }
+
+  Tally leftovers(SourceName name, boolean removes) throws InterruptedException {
+    AtomicReference<Tally> found = new AtomicReference<>(Tally.ZERO);
+    Consumer<Leftover> count =
+        one ->
+            found.accumulateAndGet(
+                name.finding(
+                    one.isRemoved() ? Finding.Kind.REMOVED : Finding.Kind.LEFTOVER,
+                    one.id(),
+                    one.detail()),
+                Tally::plus);
+    return attempt(
+        name,
+        source -> {
+          found.set(Tally.ZERO);
+          sides.leftovers(name, source, removes, count);
+          return requireNonNull(found.get());
+        });
+  }
+
   private Tally each(SourceName name, Source source, OfVersion work)
       throws SourceFault, InterruptedException {
     Tally tally = Tally.ZERO;
@@ -115,7 +167,9 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
         .plus(
             switch (result.kind()) {
               case EQUAL -> Tally.ZERO;
-              case CHANGED_HERE -> Tally.CHANGED_HERE;
+              case ALTERED -> name.finding(Finding.Kind.ALTERED, id, result.detail());
+              case CHANGED_HERE -> name.finding(Finding.Kind.CHANGED_HERE, id, result.detail());
+              case CONFLICT -> name.finding(Finding.Kind.CONFLICT, id, result.detail());
               case UNSERVED -> name.finding(Finding.Kind.UNSERVED, id, result.detail());
               case MISSING -> name.finding(Finding.Kind.MISSING, id, result.detail());
               case DIFFERENT -> name.finding(Finding.Kind.DIFFERENT, id, result.detail());

@@ -112,8 +112,8 @@ record PacedSource(Source source, Throttle throttle) implements Source {
   }
 
   @Override
-  public boolean sealsEtagsOfParts() {
-    return source.sealsEtagsOfParts();
+  public boolean isMinio() {
+    return source.isMinio();
   }
 
   @Override

@@ -14,10 +14,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.Run;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.copy.Depth;
 
 /// One turn at a range. One thread lists its names and starts their transfers. Another takes the
@@ -41,6 +43,7 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
 
   private final ImportStore store;
   private final ImportJob.Pass pass;
+  private final long number;
   private final NameWork work;
   private final Runnable hasRoom;
   private final LocalRows before;
@@ -51,13 +54,19 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
 
   /// @param hasRoom hears that this range can no longer keep all transfers busy
   RangeWork(
-      ImportStore store, ImportJob.Pass pass, NameRange range, NameWork work, Runnable hasRoom) {
+      ImportStore store,
+      ImportJob.Pass pass,
+      long number,
+      NameRange range,
+      NameWork work,
+      Runnable hasRoom) {
     this.store = store;
     this.pass = pass;
+    this.number = number;
     this.range = range;
     this.work = work;
     this.hasRoom = hasRoom;
-    this.leftovers = new Leftovers(work.sides(), work.throttle());
+    this.leftovers = new Leftovers(work.sides());
     this.before = new LocalRows(work.sides(), pageFor(range.size().objects()));
   }
 
@@ -116,19 +125,27 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   @Override
   public void visit(SourceName name) throws InterruptedException {
     work.throttle().check();
+    if (!name.of().isOpen()) {
+      add(repaired(name));
+      return;
+    }
+    gap(
+        new Position(name.position().bucket(), name.previous()),
+        name.of(),
+        Optional.of(name.name()));
+    boolean hasLeftovers = leftovers.areIn(name);
     // Rows show no locks.
-    if (!name.of().isOpen()
-        || (pass.purpose() == Purpose.COPY && !name.of().lockable() && before.has(name))) {
+    if (pass.purpose() == Purpose.COPY
+        && !hasLeftovers
+        && !name.of().lockable()
+        && before.has(name)) {
       add(repaired(name));
     } else {
       Amount moved =
           pass.purpose().verifies() && !pass.readsAllOf(name.bucket())
               ? new Amount(name.amount().objects(), 0)
               : name.amount();
-      Tally gap =
-          leftoversAfter(
-              new Position(name.position().bucket(), name.previous()), Optional.of(name.name()));
-      add(work.throttle().start(moved, threads, () -> transfer(name, gap)));
+      add(work.throttle().start(moved, threads, () -> transfer(name, hasLeftovers)));
     }
   }
 
@@ -145,14 +162,50 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
 
   @Override
   public void leaves(Position last) throws InterruptedException {
-    add(
-        CompletableFuture.completedFuture(
-            new Step(last, leftoversAfter(last, Optional.empty()), Optional.empty())));
+    ObjectPath bucket = ImportStore.path(last.bucket());
+    Optional<BucketImport> of = work.sides().open(store.remote(), bucket);
+    if (of.isEmpty()) {
+      return;
+    }
+    // They have no position, so a turn that ends among them leaves them all to the next.
+    work.sides()
+        .eachUnlisted(
+            bucket, of.get(), name -> unlisted(last, SourceName.unlisted(bucket, of.get(), name)));
+    gap(last, of.get(), Optional.empty());
   }
 
-  private Tally leftoversAfter(Position previous, Optional<String> next)
+  private void unlisted(Position last, SourceName name) throws InterruptedException {
+    boolean copies = pass.purpose().copies();
+    Depth depth = copies ? Depth.Fixed.RECORD : Depth.Fixed.ALL_BYTES;
+    add(
+        work.throttle()
+            .start(
+                Amount.ZERO,
+                threads,
+                () -> new Step(last, work.unlisted(name, copies, depth), Optional.empty())));
+  }
+
+  /// Goes through the names that only this side lists.
+  private void gap(Position previous, BucketImport of, Optional<String> next)
       throws InterruptedException {
-    return pass.purpose().verifies() ? leftovers.between(previous, next) : Tally.ZERO;
+    for (Optional<String> found = leftovers.between(previous, next);
+        found.isPresent();
+        found = leftovers.between(previous, next)) {
+      work.throttle().check();
+      SourceName name = SourceName.unlisted(ImportStore.path(previous.bucket()), of, found.get());
+      add(
+          work.throttle()
+              .start(
+                  Amount.ZERO,
+                  threads,
+                  () ->
+                      new Step(
+                          name.position(), work.leftovers(name, prunes(name)), Optional.empty())));
+    }
+  }
+
+  private boolean prunes(SourceName name) {
+    return pass.pruned().filter(buckets -> buckets.has(name.bucket())).isPresent();
   }
 
   @Override
@@ -172,17 +225,19 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     }
   }
 
-  /// @param gap what was found before this name
-  private Step transfer(SourceName name, Tally gap) throws InterruptedException {
+  /// A removed copy tells an attached bucket that the whole name is here, so it comes last.
+  private Step transfer(SourceName name, boolean hasLeftovers) throws InterruptedException {
     boolean copies = pass.purpose().copies();
     Tally tally =
         copies
             ? work.copy(name, pass.purpose() == Purpose.REPAIR)
             : work.compare(
                 name, pass.readsAllOf(name.bucket()) ? Depth.Fixed.ALL_BYTES : work.sample());
+    Tally left =
+        hasLeftovers ? work.leftovers(name, prunes(name) && tally.problems() == 0) : Tally.ZERO;
     return new Step(
         name.position(),
-        Tally.of(name.amount()).plus(gap).plus(tally),
+        Tally.of(name.amount()).plus(tally).plus(left),
         Optional.of(name).filter(any -> copies && tally.problems() == 0));
   }
 
@@ -198,7 +253,8 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
       }
       if (next.get().isLast()) {
         advance(batch);
-        range = range.at(range.reached(), next.get().tally).ended();
+        reach(range.reached(), List.of(next.get().tally));
+        range = range.ended();
         return;
       }
       batch.add(next.get());
@@ -214,21 +270,47 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
     }
   }
 
-  /// A copy whose rows are not the source's is compared in full.
+  /// A copy is compared in full if it has a note, or its rows are not the source's.
   private void advance(List<Step> batch) throws InterruptedException, ExecutionException {
-    Tally tally = batch.stream().map(Step::tally).reduce(Tally.ZERO, Tally::plus);
-    LocalRows after = new LocalRows(work.sides(), pageFor(tally.seen().objects()));
+    List<Tally> results = new ArrayList<>(batch.stream().map(Step::tally).toList());
+    LocalRows after =
+        new LocalRows(
+            work.sides(), pageFor(results.stream().mapToLong(one -> one.seen().objects()).sum()));
     List<Future<Tally>> doubts = new ArrayList<>();
-    for (SourceName name : batch.stream().flatMap(step -> step.copied.stream()).toList()) {
-      if (!after.has(name)) {
+    for (Step step : batch) {
+      if (step.copied.isPresent()
+          && !(step.tally.notes().isEmpty() && after.has(step.copied.get()))) {
         doubts.add(
             work.throttle()
-                .start(Amount.ZERO, threads, () -> work.compare(name, Depth.Fixed.RECORD)));
+                .start(
+                    Amount.ZERO,
+                    threads,
+                    () -> work.compare(step.copied.get(), Depth.Fixed.RECORD)));
       }
     }
     for (Future<Tally> doubt : doubts) {
-      tally = tally.plus(doubt.get());
+      results.add(doubt.get());
     }
-    range = batch.isEmpty() ? range : range.at(batch.getLast().position, tally);
+    if (!batch.isEmpty()) {
+      reach(batch.getLast().position, results);
+    }
+  }
+
+  /// Problems keep an import open, so some of them are enough. What lets it end is all named.
+  private void reach(Position position, List<Tally> results) throws InterruptedException {
+    long problems = range.tally().problems();
+    List<Finding> named = new ArrayList<>();
+    for (Finding one : results.stream().flatMap(result -> result.findings().stream()).toList()) {
+      if (!one.kind().isProblem() || problems++ < Tally.MAX_FINDINGS) {
+        named.add(one);
+      }
+    }
+    long pages = range.pages();
+    for (int from = 0; from < named.size(); pages++) {
+      NameRange page = NameRange.page(named.subList(from, named.size()));
+      store.report(pass.number(), number, pages, page);
+      from += page.tally().findings().size();
+    }
+    range = range.at(position, results.stream().reduce(Tally.ZERO, Tally::plus), pages);
   }
 }

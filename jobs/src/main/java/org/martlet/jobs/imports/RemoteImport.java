@@ -194,6 +194,14 @@ public final class RemoteImport {
   @CanIgnoreReturnValue
   public ImportStatus start(Purpose purpose, Selection selection, Limits.LimitChange limits)
       throws InterruptedException {
+    return start(purpose, selection, limits, false);
+  }
+
+  /// @param removes whether a copy removes the leftovers of this selection
+  @CanIgnoreReturnValue
+  public ImportStatus start(
+      Purpose purpose, Selection selection, Limits.LimitChange limits, boolean removes)
+      throws InterruptedException {
     if (any(selection, of -> of.isOpen() || purpose.copies()).isEmpty()) {
       throw new Failure(
           Failure.Kind.MISSING,
@@ -204,13 +212,19 @@ public final class RemoteImport {
     Purpose fitting =
         purpose.copies() && anyOpen(Selection.ALL).isEmpty() ? Purpose.REPAIR_ENDED : whileOpen;
     ImportJob job =
-        store.update(old -> Optional.of(next(old, fitting, selection, limits))).orElseThrow();
+        store
+            .update(old -> Optional.of(next(old, fitting, selection, limits, removes)))
+            .orElseThrow();
     wake.run();
     return ImportStatus.of(store, job);
   }
 
   private ImportJob next(
-      Optional<ImportJob> old, Purpose purpose, Selection selection, Limits.LimitChange limits)
+      Optional<ImportJob> old,
+      Purpose purpose,
+      Selection selection,
+      Limits.LimitChange limits,
+      boolean removes)
       throws InterruptedException {
     Optional<ImportJob> copying = old.filter(job -> job.pass().purpose().copies() && !job.isDone());
     if (purpose.verifies() && copying.isPresent()) {
@@ -239,7 +253,8 @@ public final class RemoteImport {
             copying.map(job -> job.pass().selection().and(selection)).orElse(selection),
             false,
             true,
-            doubted),
+            doubted,
+            Optional.of(selection).filter(any -> removes)),
         old.filter(job -> purpose != Purpose.END)
             .map(job -> job.pace().limits())
             .orElse(Limits.USUAL)
@@ -275,21 +290,16 @@ public final class RemoteImport {
     List<Long> numbers = store.ranges(pass, from, RANGES_PER_PAGE);
     List<NameRange> ranges =
         FewAtOnce.found(numbers, RANGES_PER_PAGE, number -> store.range(pass, number).read());
-    ImportJob job =
-        store
-            .job()
-            .read()
-            .filter(now -> now.pass().number() == pass)
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        Failure.Kind.CONFLICT,
-                        "Another pass has begun, and only the last one has a report."));
+    if (store.job().read().filter(now -> now.pass().number() == pass).isEmpty()) {
+      throw new Failure(
+          Failure.Kind.CONFLICT, "Another pass has begun, and only the last one has a report.");
+    }
     return new ReportPage(
-        ranges.stream().flatMap(range -> range.tally().findings().stream()).toList(),
-        numbers.size() < RANGES_PER_PAGE || numbers.getLast() >= job.ranges().next()
-            ? Optional.empty()
-            : Optional.of(numbers.getLast() + 1));
+        ranges.stream()
+            .filter(range -> range.pages() == 0)
+            .flatMap(range -> range.tally().findings().stream())
+            .toList(),
+        numbers.size() < RANGES_PER_PAGE ? Optional.empty() : Optional.of(numbers.getLast() + 1));
   }
 
   /// As [#cancel], but only if the last pass has verified these buckets, and found nothing.
@@ -342,7 +352,8 @@ public final class RemoteImport {
       store.update(
           old ->
               old.isPresent() && anyOpen(Selection.ALL).isEmpty()
-                  ? Optional.of(next(old, Purpose.END, Selection.ALL, Limits.LimitChange.NONE))
+                  ? Optional.of(
+                      next(old, Purpose.END, Selection.ALL, Limits.LimitChange.NONE, false))
                   : Optional.empty());
       wake.run();
     }

@@ -34,9 +34,6 @@ final class Shift {
   /// Between two looks at others' ranges, and after a turn that could not go on.
   private static final int REST_BEATS = 3;
 
-  /// After so many findings, a pass only counts them.
-  private static final long MAX_REPORTED = 100_000;
-
   private final ImportStore store;
   private final Sides sides;
   private final ImportJob.Pass pass;
@@ -215,6 +212,7 @@ final class Shift {
           new RangeWork(
               store,
               pass,
+              number,
               run.job(),
               new NameWork(sides, throttle, sample, beat.dividedBy(2)),
               hasRoom));
@@ -230,11 +228,8 @@ final class Shift {
   }
 
   private void close(long number, Tally result) throws InterruptedException {
-    Optional<ImportJob> job =
-        store.update(old -> closing(old, number, result)).filter(this::isOfPass);
-    if (job.filter(now -> isReported(result, now.ranges().tally())).isEmpty()) {
-      store.objects().delete(store.range(pass.number(), number).name());
-    }
+    store.update(old -> closing(old, number, result));
+    store.objects().delete(store.range(pass.number(), number).name());
   }
 
   private Optional<ImportJob> closing(Optional<ImportJob> old, long number, Tally result)
@@ -250,12 +245,6 @@ final class Shift {
 
   private boolean isOfPass(ImportJob job) {
     return job.pass().number() == pass.number();
-  }
-
-  private static boolean isReported(Tally range, Tally all) {
-    return (range.problems() > 0 && all.problems() - range.problems() < MAX_REPORTED)
-        || (range.unserved() > 0 && all.unserved() - range.unserved() < MAX_REPORTED)
-        || (range.leftovers() > 0 && all.leftovers() - range.leftovers() < MAX_REPORTED);
   }
 
   private interface Turn {

@@ -3,6 +3,7 @@ package org.martlet.jobs.imports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.remote.ListedVersion;
@@ -12,6 +13,8 @@ import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.copy.Depth;
+import org.martlet.storageservice.copy.Leftover;
+import org.martlet.storageservice.copy.UnlistedNames;
 
 /// The two sides of imports, as the job needs them.
 ///
@@ -35,8 +38,12 @@ interface Sides {
   /// The versions that are stored here. None if the bucket is gone, or its key is.
   List<S3Row> rows(ObjectPath bucket, String afterName, int limit) throws InterruptedException;
 
-  /// Whether the current version of a name was imported.
-  boolean isCopy(ObjectPath bucket, String name) throws InterruptedException;
+  void eachUnlisted(ObjectPath bucket, BucketImport of, UnlistedNames.Visitor visitor)
+      throws InterruptedException;
+
+  /// See `NameCopy.leftovers`.
+  void leftovers(SourceName name, Source source, boolean removes, Consumer<Leftover> found)
+      throws SourceFault, InterruptedException;
 
   Copied copy(SourceName name, Source source) throws SourceFault, InterruptedException;
 

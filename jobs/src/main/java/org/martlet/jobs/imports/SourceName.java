@@ -6,7 +6,7 @@ import org.martlet.jobs.Progress.Amount;
 import org.martlet.remote.ListedVersion;
 import org.martlet.storageservice.container.BucketImport;
 
-/// A name in the source's listing.
+/// A name in the source's listing, or one that is missing there and has no versions.
 ///
 /// @param bucket here
 /// @param previous the name before it; or empty
@@ -16,10 +16,11 @@ record SourceName(
     ObjectPath bucket,
     BucketImport of,
     String previous,
+    String name,
     List<ListedVersion> versions,
     Amount amount) {
-  String name() {
-    return versions.getFirst().name();
+  static SourceName unlisted(ObjectPath bucket, BucketImport of, String name) {
+    return new SourceName(bucket, of, "", name, List.of(), Amount.ZERO);
   }
 
   boolean isWhole() {

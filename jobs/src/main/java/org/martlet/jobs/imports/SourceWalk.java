@@ -138,7 +138,9 @@ record SourceWalk(
 
     void flush(BucketImport of) throws InterruptedException {
       if (!versions.isEmpty()) {
-        visitor.visit(new SourceName(bucket, of, previous, List.copyOf(versions), amount));
+        visitor.visit(
+            new SourceName(
+                bucket, of, previous, versions.getFirst().name(), List.copyOf(versions), amount));
         previous = versions.getFirst().name();
         versions.clear();
         amount = Amount.ZERO;

@@ -132,7 +132,7 @@ class ImportJobsTest {
     assertThat(pass(Purpose.COPY).tally().seen().objects()).isEqualTo(3001);
     assertThat(sides.copies).hasValue(3002);
     assertThat(sides.source.requests).hasValueLessThan(12);
-    assertThat(sides.listings).hasValueLessThan(10);
+    assertThat(sides.listings).hasValueLessThan(16);
   }
 
   @Test
@@ -401,13 +401,7 @@ class ImportJobsTest {
         IntStream.range(0, 200)
             .mapToObj(n -> new Finding(Finding.Kind.FAILED, "a/b", n + "\1".repeat(5000), "", ""))
             .toList();
-    NameRange range =
-        NameRange.of(Position.START, Optional.empty(), Amount.ZERO)
-            .at(
-                Position.START,
-                new Tally(
-                    Amount.ZERO, Amount.ZERO, 0, 0, 0, 200, awkward, List.of(), Optional.empty()));
-    assertThat(Json.bytes(range)).hasSizeLessThan(ImportStore.MAX_BYTES);
+    assertThat(Json.bytes(NameRange.page(awkward))).hasSizeLessThan(ImportStore.MAX_BYTES);
   }
 
   @Test
@@ -463,5 +457,50 @@ class ImportJobsTest {
 
     sides.hollow.add("n100049");
     assertThat(pass(Purpose.VERIFY).tally().findings().getFirst().name()).isEqualTo("n100049");
+  }
+
+  @Test
+  void aRunNamesLeftoversAndRemovesThemOnlyWhereItWasAsked() throws Exception {
+    fill("a", 1500);
+    fill("b", 1);
+    pass(Purpose.COPY);
+    IntStream.range(0, 1500)
+        .forEach(n -> sides.source.bucket("a").remove("n" + (100_000 + n), "null"));
+    sides.source.bucket("b").remove("n100000", "null");
+
+    assertThat(pass(Purpose.COPY).tally().leftovers()).isEqualTo(1501);
+    assertThat(report()).as("more than a page of one range").doesNotHaveDuplicates().hasSize(1501);
+
+    proxies.removeFirst().close();
+    begin(Purpose.COPY);
+    old.start(Purpose.COPY, only("b"), LimitChange.NONE, true);
+    startProxy();
+    assertThat(end().tally().removed()).isOne();
+    assertThat(status().tally().leftovers()).isEqualTo(1500);
+  }
+
+  @Test
+  void removedVersionsAreFoundAtTheEndsOfPages() throws Exception {
+    fill("a", 0);
+    IntStream.range(0, 1400).forEach(n -> put("a", "short" + n / 7, "v" + n, 1));
+    IntStream.range(0, 1100).forEach(n -> put("a", "long", "v" + n, 1));
+    pass(Purpose.COPY);
+    IntStream.range(0, 200).forEach(n -> sides.source.bucket("a").remove("short" + n, "v" + n * 7));
+    sides.source.bucket("a").remove("long", "v0");
+
+    assertThat(pass(Purpose.VERIFY).tally().leftovers()).isEqualTo(201);
+  }
+
+  @Test
+  void anUnlistedNameThatAClientHasReadIsMissedAndCopied() throws Exception {
+    fill("a", 2);
+    pass(Purpose.COPY);
+    put("a", "n100000/below", "null", 1).unlisted = true;
+    sides.readThrough.addAll(List.of("n100000/below", "n100001", "deleted/since"));
+
+    assertThat(pass(Purpose.VERIFY).tally().problems()).isOne();
+    assertThat(pass(Purpose.COPY).tally().copied().objects()).isOne();
+    assertThat(pass(Purpose.VERIFY).state()).isEqualTo(State.DONE);
+    assertThat(status().tally().seen().objects()).isEqualTo(3);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
@@ -25,6 +26,8 @@ import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.ContentCounts;
 import org.martlet.storageservice.copy.Copied;
 import org.martlet.storageservice.copy.Depth;
+import org.martlet.storageservice.copy.Leftover;
+import org.martlet.storageservice.copy.UnlistedNames;
 
 /// A source in memory, and a cluster that keeps only the listings of its copies.
 final class MemorySides implements Sides {
@@ -45,6 +48,9 @@ final class MemorySides implements Sides {
 
   /// The same, which the next sample meets.
   final Set<String> sampled = ConcurrentHashMap.newKeySet();
+
+  /// Names that clients have read, and that the source did not list then.
+  final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
   volatile Hook beforeCopy = name -> {};
   volatile Hook beforeComparison = name -> {};
@@ -103,13 +109,33 @@ final class MemorySides implements Sides {
                     one.modified().getEpochSecond(),
                     one.id().orElseThrow(),
                     one.latest(),
-                    one.deleteMarker()))
+                    one.deleteMarker(),
+                    "",
+                    one.id().filter(id -> !id.equals("null")).orElse("")))
         .toList();
   }
 
   @Override
-  public boolean isCopy(ObjectPath bucket, String name) {
-    return true;
+  public void eachUnlisted(ObjectPath bucket, BucketImport of, UnlistedNames.Visitor visitor)
+      throws InterruptedException {
+    for (String name : readThrough) {
+      visitor.visit(name);
+    }
+  }
+
+  @Override
+  public void leftovers(SourceName name, Source from, boolean removes, Consumer<Leftover> found)
+      throws SourceFault {
+    List<Optional<String>> ids =
+        from
+            .versionsOf(name.of().bucket(), name.name(), VersionMarker.START, 10_000)
+            .versions()
+            .stream()
+            .map(ListedVersion::id)
+            .toList();
+    stored.get(name.bucket()).get(name.name()).stream()
+        .filter(version -> !ids.contains(version.id()))
+        .forEach(version -> found.accept(new Leftover(version.id().orElseThrow(), removes, "")));
   }
 
   @Override

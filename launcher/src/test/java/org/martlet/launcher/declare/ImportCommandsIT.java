@@ -91,13 +91,14 @@ class ImportCommandsIT {
     Path report = root.resolve("report");
     imports(1, "verify photos --bytes --report " + report);
     assertThat(Files.readAllLines(report))
-        .hasSize(2)
+        .hasSize(3)
         .last()
         .asString()
         .contains("\"missing\"", "\"late\"");
     assertThat(imports(1, "finish photos")).contains("missing: AUTH_new/photos/late", "stays open");
 
-    assertThat(imports(0, run + " --yes")).contains("new here 1 object,", "changed here 1 object,");
+    assertThat(imports(0, run + " --yes"))
+        .contains("new here 1 object,", "changed here: AUTH_new/photos/a");
     assertThat(imports(0, "finish photos")).endsWith("The import of 1 bucket is finished.\n");
     assertThat(imports(0, run + " --yes")).contains("its import has ended", "no bucket to import");
     assertThat(imports(0, run + " --again --dry-run")).contains("buckets: photos");
@@ -151,6 +152,28 @@ class ImportCommandsIT {
     assertThat(get("new/drafts/b")).isEqualTo("two");
     machine.api.ask("DELETE", "/v1/AUTH_new/drafts/b", "");
     imports(0, "finish drafts");
+  }
+
+  @Test
+  @Tag("import")
+  void aRunRemovesLeftoversAndAConflictStopsTheEnd() throws Exception {
+    String run = "run " + prepare("locks") + " --yes";
+    imports(0, run);
+    machine.api.ask("DELETE", "/v1/AUTH_old/locks/b", "");
+    assertThat(imports(0, run)).contains("leftover: AUTH_new/locks/b");
+    assertThat(imports(0, run + " --remove-leftovers")).contains("removed: AUTH_new/locks/b");
+    machine.api.ask("DELETE", "/v1/AUTH_new/locks/a", "");
+    put("old/locks/a", "later");
+    put("old/locks/b", "again");
+
+    assertThat(imports(0, run)).contains("conflict: AUTH_new/locks/a");
+    assertThat(imports(1, "finish locks")).contains("conflicts 1 object,", "stays open");
+
+    put("new/locks/a", "later");
+    Path report = root.resolve("last");
+    imports(0, "finish locks --report " + report);
+    assertThat(Files.readAllLines(report)).hasSize(2).last().asString().contains("changed_here");
+    assertThat(get("new/locks/b")).isEqualTo("again");
   }
 
   @Test

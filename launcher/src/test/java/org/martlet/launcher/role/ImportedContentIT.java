@@ -38,7 +38,7 @@ import org.martlet.storageservice.copy.Depth;
 
 /// The bytes of imported versions: as they arrive, as a verification judges them, and after a loss.
 class ImportedContentIT extends ImportCase {
-  private static final String NO_MD5 = "0".repeat(32);
+  private static final String NO_MD5 = "1".repeat(32);
 
   private static byte[] hash(ChecksumAlgorithm algorithm, byte[]... pieces) {
     Hasher hasher = Hasher.of(algorithm);
@@ -68,7 +68,7 @@ class ImportedContentIT extends ImportCase {
     assertThat(s3("HEAD", "/" + name, "").statusCode()).isEqualTo(404);
     stored.body[5]--;
     assertThat(copy(name).content().unchecked()).as(name).isZero();
-    assertCompares(name, Kind.EQUAL);
+    assertCompares(name, stored.etag.equals(NO_MD5) ? Kind.ALTERED : Kind.EQUAL);
   }
 
   @Test
@@ -220,10 +220,9 @@ class ImportedContentIT extends ImportCase {
     copy("redirect");
     copy("other");
 
-    assertThat(compare("redirect").getFirst().notes())
-        .singleElement()
-        .asString()
-        .contains("redirect");
+    assertCompares("redirect", Kind.ALTERED);
+    assertThat(compare("redirect").getFirst().detail()).contains("redirect");
+    assertCompares("other", Kind.DIFFERENT);
     assertThat(compare("other").getFirst().detail()).contains("x-other");
   }
 
@@ -300,6 +299,37 @@ class ImportedContentIT extends ImportCase {
   private void assertReferrers(Kind kind) throws Exception {
     for (String name : List.of("static", "dynamic", "link")) {
       assertCompares(name, kind);
+    }
+  }
+
+  @Test
+  void anInventedEtagGivesWayToAChecksumOrInMinioToASecondRead() throws Exception {
+    begin(Source.Api.S3);
+    put("plain", "null", OLD, BODY).etag = NO_MD5;
+    put("one", "null", OLD, BODY).inParts(7).etag = NO_MD5 + "-1";
+    put("found", "null", OLD, BODY).inParts(7).etag = "0".repeat(32) + "-1";
+    var summed = put("summed", "null", OLD, BODY);
+    summed.etag = NO_MD5;
+    summed.details =
+        encrypted("AES256", Map.of("SHA256", base64(hash(ChecksumAlgorithm.SHA256, summed.body))));
+    copy("found");
+    copy("summed");
+    for (String name : List.of("plain", "one")) {
+      assertThatThrownBy(() -> copy(name)).hasMessageContaining("ETag");
+    }
+
+    source.isMinio = true;
+    for (String name : List.of("plain", "one")) {
+      var unsteady = put("unsteady-" + name, "null", OLD, BODY).inParts(7);
+      unsteady.etag = listed(name).etag();
+      source.beforeRequest = () -> unsteady.body[0]++;
+      assertThatThrownBy(() -> copy("unsteady-" + name)).hasMessageContaining("ETag");
+      copy(name);
+    }
+
+    for (String name : List.of("plain", "one", "found", "summed")) {
+      assertThat(s3("/" + name)).isEqualTo(BODY);
+      assertCompares(name, listed(name).etag().contains("-") ? Kind.EQUAL : Kind.ALTERED);
     }
   }
 }

@@ -111,9 +111,9 @@ class NameCopyIT extends ImportCase {
             Optional.empty(),
             Optional.empty());
 
-    assertThat(copy("o").lost()).singleElement().asString().contains("named users");
-
-    assertCompares("o", Kind.EQUAL, Kind.EQUAL);
+    assertThat(copy("o").lost()).singleElement().asString().contains("altered");
+    assertCompares("o", Kind.EQUAL, Kind.ALTERED);
+    assertThat(compare("o").getLast().detail()).isEqualTo("Its ACL has lost READ for you.");
     var head = s3("HEAD", "/o?partNumber=2", "");
     assertThat(
             Stream.of("ETag", "Content-Length", "x-amz-version-id", "x-amz-object-lock-legal-hold")
@@ -172,7 +172,7 @@ class NameCopyIT extends ImportCase {
     service.layers().locks().retain(caller(), path, Optional.empty(), Optional.of(longer), false);
     catchUp("o");
     assertThat(lock("retain-until-date")).startsWith("2102");
-    assertCompares("o", Kind.EQUAL);
+    assertCompares("o", Kind.CHANGED_HERE);
 
     service.layers().locks().hold(caller(), path, Optional.empty(), false);
     version.details = locked(true, 2103, true);
@@ -285,7 +285,7 @@ class NameCopyIT extends ImportCase {
     }
     assertThat(List.of(s3("/free"), s3("/written"))).containsOnly("mine");
     assertThat(s3("/deleted")).contains("NoSuchKey");
-    assertCompares("deleted", Kind.EQUAL, Kind.CHANGED_HERE);
+    assertCompares("deleted", Kind.CONFLICT, Kind.CONFLICT);
   }
 
   @Test
@@ -347,7 +347,8 @@ class NameCopyIT extends ImportCase {
       assertThatThrownBy(() -> copy(name)).hasMessageContaining("bytes from the source");
     }
     kms.body[8] = '9';
-    assertThat(copy("kms").lost()).singleElement().asString().contains("MD5");
+    assertThat(copy("kms").lost()).singleElement().asString().contains("altered");
+    assertCompares("kms", Kind.ALTERED);
 
     put("late", "null", OLD, BODY);
     service.imports().change(caller(), bucket, BucketImport.State.ENDED);

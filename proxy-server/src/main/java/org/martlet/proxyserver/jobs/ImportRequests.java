@@ -66,7 +66,7 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
               "POST /imports/{remote}/copy",
               Right.OPERATOR,
               "import:Copy",
-              "Begins a pass that copies what is missing.")
+              "Begins a pass that copies what is missing. With `remove_leftovers`, it also removes untouched copies of what the source has removed.")
           .with(OfRemote.class)
           .takes(CopyOrder.class)
           .returns(ImportStatus.class);
@@ -107,7 +107,10 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
       @OrEmpty boolean attach,
       @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean repair) {}
 
-  public record CopyOrder(Optional<Selection> selection, Optional<LimitChange> limits) {}
+  public record CopyOrder(
+      Optional<Selection> selection,
+      Optional<LimitChange> limits,
+      @OrEmpty @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean removeLeftovers) {}
 
   public record VerifyOrder(
       Optional<Selection> selection, Optional<LimitChange> limits, @OrEmpty boolean bytes) {}
@@ -131,14 +134,22 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
                 from(call.parameters().remote)
                     .report(call.parameters().pass, call.parameters().after)),
         OPEN.to(this::open),
-        COPY.to(call -> start(call, Purpose.COPY, call.body().selection, call.body().limits)),
+        COPY.to(
+            call ->
+                start(
+                    call,
+                    Purpose.COPY,
+                    call.body().selection,
+                    call.body().limits,
+                    call.body().removeLeftovers)),
         VERIFY.to(
             call ->
                 start(
                     call,
                     call.body().bytes ? Purpose.VERIFY_BYTES : Purpose.VERIFY,
                     call.body().selection,
-                    call.body().limits)),
+                    call.body().limits,
+                    false)),
         ALLOW_WRITES.to(
             call ->
                 changed(call, call.parameters().remote)
@@ -162,8 +173,7 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
     return jobs.from(remotes.get(remote).name());
   }
 
-  /// A job outlives its remote if all its buckets were deleted, and must then still be within
-  // reach.
+  /// A job outlives its remote if all its buckets were deleted, and must stay within reach.
   private OpenBuckets cancel(AdminCall<BucketsAfter, Selection> call)
       throws IOException, InterruptedException {
     String remote = call.parameters().remote;
@@ -202,10 +212,15 @@ public record ImportRequests(ImportJobs jobs, Remotes remotes, GivenNames names)
       AdminCall<OfRemote, ?> call,
       Purpose purpose,
       Optional<Selection> selection,
-      Optional<LimitChange> limits)
+      Optional<LimitChange> limits,
+      boolean removes)
       throws InterruptedException {
     return changed(call, call.parameters().remote)
-        .start(purpose, stored(selection.orElse(Selection.ALL)), limits.orElse(LimitChange.NONE));
+        .start(
+            purpose,
+            stored(selection.orElse(Selection.ALL)),
+            limits.orElse(LimitChange.NONE),
+            removes);
   }
 
   private BucketPair stored(BucketPair given) {

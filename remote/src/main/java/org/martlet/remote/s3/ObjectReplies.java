@@ -1,6 +1,7 @@
 package org.martlet.remote.s3;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.martlet.remote.wire.Reply;
 
 /// Reads what S3 says about one version.
 final class ObjectReplies {
+  private static final String LOCK = "x-amz-object-lock-";
+
   private ObjectReplies() {}
 
   static SourceVersion version(
@@ -42,7 +45,8 @@ final class ObjectReplies {
             is(reply.header("x-amz-object-lock-legal-hold").orElse("OFF"), "ON", "OFF"),
             reply.header("x-amz-storage-class").orElse("STANDARD"),
             reply.header("x-amz-server-side-encryption"),
-            reply.header("x-amz-server-side-encryption-aws-kms-key-id"));
+            reply.header("x-amz-server-side-encryption-aws-kms-key-id"),
+            otherLocks(reply));
     return new SourceVersion(
         object.bucket(),
         object.name(),
@@ -53,6 +57,16 @@ final class ObjectReplies {
         reply.contentHeaders(),
         reply.withPrefix("x-amz-meta-"),
         details);
+  }
+
+  /// An event hold that was released has left an ordinary retention.
+  private static List<String> otherLocks(Reply reply) {
+    Map<String, String> locks = new TreeMap<>(reply.withPrefix(LOCK));
+    locks.keySet().removeAll(Set.of("mode", "retain-until-date", "legal-hold"));
+    if (locks.getOrDefault("event-hold", "").equalsIgnoreCase("OFF")) {
+      locks.keySet().removeIf(name -> name.startsWith("event-hold"));
+    }
+    return locks.keySet().stream().map(LOCK::concat).toList();
   }
 
   private static boolean is(String value, String yes, String no) {

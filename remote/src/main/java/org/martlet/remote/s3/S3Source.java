@@ -351,7 +351,7 @@ public final class S3Source implements Source {
   }
 
   @Override
-  public boolean sealsEtagsOfParts() {
+  public boolean isMinio() {
     return kind == RemoteKind.MINIO;
   }
 

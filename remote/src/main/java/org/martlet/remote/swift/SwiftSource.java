@@ -345,7 +345,7 @@ public final class SwiftSource implements Source {
   }
 
   @Override
-  public boolean sealsEtagsOfParts() {
+  public boolean isMinio() {
     return false;
   }
 

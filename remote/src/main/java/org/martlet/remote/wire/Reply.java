@@ -35,6 +35,7 @@ public record Reply(String about, int status, Headers headers, byte[] content, B
           "content-language",
           "content-type",
           "expires",
+          "x-amz-missing-meta",
           "x-amz-website-redirect-location",
           "x-robots-tag");
 

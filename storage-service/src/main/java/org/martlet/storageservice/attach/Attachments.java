@@ -28,6 +28,7 @@ import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.container.SourceRows;
 import org.martlet.storageservice.copy.Copies;
+import org.martlet.storageservice.copy.UnlistedNames;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ReadThrough;
 
@@ -45,6 +46,7 @@ public final class Attachments implements SourceRows {
   final SourceCalls copying;
   final SourceParts parts;
   final SharedMemory memory;
+  final UnlistedNames unlisted;
   private final ListingPages pages;
   private final int pageSize;
   private final CoveredSpans covered = new CoveredSpans();
@@ -60,6 +62,7 @@ public final class Attachments implements SourceRows {
   public Attachments(
       Sources sources, Copies copies, ListingPages pages, int listingLimit, SharedMemory heap) {
     this.copies = copies;
+    this.unlisted = new UnlistedNames(copies.pins());
     this.reads = new SourceCalls(sources, 128, PATIENCE);
     this.readsOfStrangers = new SourceCalls(sources, 32, PATIENCE);
     this.copying = new SourceCalls(sources, 32, PATIENCE.dividedBy(2));

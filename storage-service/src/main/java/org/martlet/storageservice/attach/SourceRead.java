@@ -92,7 +92,8 @@ record SourceRead(
   }
 
   /// A fault of one object would tell that it exists.
-  private Optional<Head> headForStranger(Source source, ObjectRef ref) throws SourceFault {
+  private Optional<Head> headForStranger(Source source, ObjectRef ref)
+      throws SourceFault, InterruptedException {
     try {
       return source.hasAcls(ref.bucket()) ? head(source, ref) : Optional.empty();
     } catch (SourceFault fault) {
@@ -103,7 +104,8 @@ record SourceRead(
     }
   }
 
-  private Optional<Head> head(Source source, ObjectRef ref) throws SourceFault {
+  private Optional<Head> head(Source source, ObjectRef ref)
+      throws SourceFault, InterruptedException {
     boolean isWhole =
         how.withBody()
             && !bucket.isForStranger()
@@ -123,12 +125,13 @@ record SourceRead(
       return Optional.empty();
     }
     try {
+      bucket.shared().unlisted.served(path, bucket.of(), source);
       return Optional.of(
           new Head(
               download.version(),
               attributes(source, download.version()),
               isWhole ? Optional.of(download.body()) : Optional.empty()));
-    } catch (SourceFault | RuntimeException e) {
+    } catch (SourceFault | RuntimeException | InterruptedException e) {
       download.close();
       throw e;
     }

@@ -8,52 +8,78 @@ import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.remote.ListedVersion;
+import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.Register;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
+import org.martlet.storageservice.copy.Comparison.Kind;
+import org.martlet.storageservice.copy.Placing.Placed;
 import org.martlet.storageservice.likeness.Aspect;
 import org.martlet.storageservice.likeness.Differences;
 import org.martlet.storageservice.likeness.Differences.Verdict;
 import org.martlet.storageservice.likeness.Likeness;
 import org.martlet.storageservice.object.Symlink;
 
-/// Holds each header that the source sends for a version against its copy, with tags, ACL and
-/// locks. It does not ask [SourceAttributes] what to expect, so it sees what that drops.
+/// Holds each header that the source sends for a version against its copy, with tags, ACL, locks
+/// and encryption. It expects all but the [Losses], so it sees what else [SourceAttributes] drops.
 ///
 /// @param here the attributes of the copy
-record AttributeCheck(
-    ClusterName local, ListedVersion listed, SourceVersion version, Headers here) {
-  private static final String REDIRECT = "x-amz-website-redirect-location";
+record AttributeCheck(ClusterName local, Placed placed, SourceVersion version, Headers here) {
+  private static final Map<Register, Aspect> REGISTERS =
+      Map.of(
+          Register.TAGS, Aspect.TAGS,
+          Register.ACL, Aspect.ACL,
+          Register.RETENTION, Aspect.RETENTION,
+          Register.LEGAL_HOLD, Aspect.LEGAL_HOLD);
 
-  Comparison run() throws SourceFault {
-    if (local.of().lockable()) {
-      local.source().mustShowLocks(version);
+  Comparison run() throws SourceFault, InterruptedException {
+    var protections = new Protections(local, version);
+    protections.mustHaveKnownLocks();
+    if (protections.lacksEncryption(placed.id())) {
+      return new Comparison(
+          Kind.DIFFERENT,
+          "It is encrypted at the source, but not here. Run 'martlet encryption encrypt'.");
     }
-    // The bucket here decides which grants may count.
-    Optional<String> acl =
-        local.source().acl(version).flatMap(all -> SourceAttributes.acl(all, local.container()));
-    Differences all =
-        Likeness.of(version)
-            .withoutHeader(REDIRECT)
-            .withTags(local.source().tags(version))
-            .withAcl(acl.orElse(""))
-            .against(Likeness.of(here, false))
-            .without(Aspect.SIZE, Aspect.ETAG, Aspect.ENCRYPTION);
-    Map<String, Verdict> found = new HashMap<>(all.verdicts());
-    // A client may have extended it, which no clock tells.
-    found.remove(Aspect.RETENTION.label(), Verdict.STRICTER);
+    var losses = new Losses(local, version, local.source().acl(version));
+    Map<String, Verdict> all = differences(losses.remainder());
+    String lost = String.join(" ", losses.sentences(Attributes.storageClass(here)));
+    Differences faults = new Differences(Maps.filterEntries(all, one -> !isOfClient(one)));
+    if (!faults.isEmpty()) {
+      return new Comparison(Kind.DIFFERENT, faults.sentences());
+    }
+    return all.isEmpty()
+        ? new Comparison(lost.isEmpty() ? Kind.EQUAL : Kind.ALTERED, lost)
+        : new Comparison(
+            Kind.CHANGED_HERE, (new Differences(all).sentences() + " " + lost).strip());
+  }
+
+  /// [ContentCheck] has size and ETag, since a link's are those of its target.
+  private Map<String, Verdict> differences(Likeness wanted) {
+    Map<String, Verdict> all =
+        new HashMap<>(
+            wanted
+                .against(Likeness.of(here, false))
+                .without(Aspect.SIZE, Aspect.ETAG, Aspect.ENCRYPTION)
+                .verdicts());
     if (version.details() instanceof SourceVersion.Swift swift) {
       Map<String, Boolean> same = new HashMap<>();
       compare(swift, same);
-      Maps.filterValues(same, is -> !is).forEach((name, no) -> found.put(name, Verdict.DIFFERENT));
+      Maps.filterValues(same, is -> !is).forEach((name, no) -> all.put(name, Verdict.DIFFERENT));
     }
-    if (!found.isEmpty()) {
-      return new Comparison(Comparison.Kind.DIFFERENT, new Differences(found).sentences());
+    return all;
+  }
+
+  /// Whether a client's change here explains a difference. No clock tells an extended retention.
+  private boolean isOfClient(Map.Entry<String, Verdict> difference) {
+    ObjectHead head = ObjectHead.of(200, here);
+    for (var register : REGISTERS.entrySet()) {
+      if (register.getValue().label().equals(difference.getKey())) {
+        return RegisterCopy.isSetByClient(head, register.getKey())
+            || (register.getKey() == Register.RETENTION
+                && difference.getValue() == Verdict.STRICTER);
+      }
     }
-    return version.headers().containsKey(REDIRECT)
-        ? Comparison.EQUAL.noting(
-            "Some objects have lost " + REDIRECT + ", which Martlet does not store.")
-        : Comparison.EQUAL;
+    return head.stored().isAfter(head.data());
   }
 
   private void compare(SourceVersion.Swift swift, Map<String, Boolean> same) {
@@ -69,7 +95,7 @@ record AttributeCheck(
     same.put(
         "x-delete-at",
         end.equals(swift.deleteAt())
-            || !listed.latest()
+            || !placed.version().latest()
             || (hasPassed(end) && hasPassed(swift.deleteAt())));
   }
 

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.BlockingBody;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.remote.Download;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.ObjectRef;
@@ -17,9 +19,10 @@ import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourcePart;
 import org.martlet.remote.SourceVersion;
-import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.DigestFailure;
 import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
@@ -30,6 +33,9 @@ import org.martlet.storageservice.object.Objects.NewObject;
 final class BodyCopy {
   /// Twice what Swift accepts by default; the stored form is longer than the one that was sent.
   private static final int MAX_MANIFEST = 16 << 20;
+
+  private static final String ALTERED =
+      "Some objects have arrived altered. Later runs pass over them, and 'martlet import verify' names them.";
 
   private final ClusterName local;
   private final Source source;
@@ -51,21 +57,46 @@ final class BodyCopy {
     ObjectRef ref = listed.in(local.of().bucket());
     try {
       if (!PartsCopy.isNeededFor(listed.etag())) {
-        try (Download download = source.open(ref, Optional.empty())) {
-          if (!download.version().isJoined()) {
-            return whole(download);
-          }
+        Optional<Copied> whole = whole(ref);
+        if (whole.isPresent()) {
+          return whole.get();
         }
       }
       return inParts(source.describe(ref));
     } catch (EndedUploadFailure ended) {
       throw new Failure(Failure.Kind.RIVAL, "The upload of the copy was aborted.");
     } catch (Failure failure) {
-      throw Transfers.inTermsOfSource(failure);
+      throw failure instanceof KeyFailure key && key.reason() == KeyFailure.Reason.NOT_CONFIGURED
+          ? Protections.noKey()
+          : Transfers.inTermsOfSource(failure);
     }
   }
 
-  private Copied whole(Download download) throws SourceFault, InterruptedException {
+  /// Empty if it must come in parts. In place of an invented ETag, two equal reads prove the bytes.
+  private Optional<Copied> whole(ObjectRef ref) throws SourceFault, InterruptedException {
+    SourceVersion version;
+    try (Download download = source.open(ref, Optional.empty())) {
+      version = download.version();
+      boolean needsEtag =
+          SourceAttributes.hasDigest(version) && !SourceChecksums.of(version).coverOneBody();
+      try {
+        return version.isJoined()
+            ? Optional.empty()
+            : Optional.of(whole(download, Optional.of(version.etag()).filter(any -> needsEtag)));
+      } catch (DigestFailure wrong) {
+        if (!SourceAttributes.inventsEtags(source)) {
+          throw wrong;
+        }
+      }
+    }
+    String md5 = Transfers.md5(source, version, new ByteRange(0, version.size()));
+    try (Download download = source.open(ref, Optional.empty())) {
+      return Optional.of(whole(download, Optional.of(md5)));
+    }
+  }
+
+  private Copied whole(Download download, Optional<String> md5)
+      throws SourceFault, InterruptedException {
     SourceVersion version = download.version();
     Headers attributes = attributes(version);
     if (SourceAttributes.isManifest(version)) {
@@ -73,23 +104,22 @@ final class BodyCopy {
           manifest(download), new NewObject(attributes, Optional.empty(), false), writer);
       return copied(version, true);
     }
-    Optional<String> md5 =
-        Optional.of(version.etag()).filter(etag -> SourceAttributes.hasDigest(version));
     SourceChecksums checksums = SourceChecksums.of(version);
     var checked = new CheckedBody(version.size(), checksums.algorithms());
     NewObject object =
         new NewObject(
-            attributes,
-            md5,
-            false,
-            () -> {
-              checksums.mustMatch(checked);
-              return new Headers();
-            });
+                attributes,
+                md5,
+                false,
+                () -> {
+                  checksums.mustMatch(checked);
+                  return new Headers();
+                })
+            .encrypted(new Protections(local, version).encryption());
     boolean hasMd5 =
         writer.write(object, checked.watching(download.body())).etag().equals(version.etag());
     if (!hasMd5) {
-      lost.add("An ETag that was no MD5 is now the MD5 of the content.");
+      lost.add(ALTERED);
     }
     return copied(version, hasMd5 || checksums.coverOneBody());
   }
@@ -118,10 +148,7 @@ final class BodyCopy {
   private Copied inParts(SourceVersion version) throws SourceFault, InterruptedException {
     Headers attributes = attributes(version);
     List<SourcePart> parts = source.parts(version);
-    if (version.isJoined()) {
-      lost.add(
-          "The source does not show the manifests of large objects. They have their own content here, and need no segments.");
-    } else if (parts.isEmpty()) {
+    if (parts.isEmpty() && !version.isJoined()) {
       lost.add("The source does not tell the sizes of parts, so they differ here.");
     }
     boolean isProved =
@@ -129,6 +156,7 @@ final class BodyCopy {
             .run(
                 version,
                 parts,
+                new Protections(local, version).encryption(),
                 (manifest, text) -> {
                   Headers all = manifest.attributes().copy();
                   attributes.forEach(all::set);
@@ -139,9 +167,8 @@ final class BodyCopy {
 
   private Headers attributes(SourceVersion version) throws SourceFault, InterruptedException {
     Optional<SourceAcl> acl = source.acl(version);
-    ContainerInfo container = local.container();
-    if (acl.isPresent() && SourceAttributes.losesGrants(acl.get(), container)) {
-      lost.add("An ACL has lost grants to named users, or public ones that the bucket blocks.");
+    if (!new Losses(local, version, acl).sentences(StoragePolicy.STANDARD).isEmpty()) {
+      lost.add(ALTERED);
     }
     Headers attributes = local.translate(version, acl);
     local.allowAcl(ObjectAcls.in(attributes));

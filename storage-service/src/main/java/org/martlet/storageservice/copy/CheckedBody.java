@@ -55,6 +55,8 @@ final class CheckedBody {
   static Failure wrong(String what) {
     return new Failure(
         Failure.Kind.WRONG_DIGEST,
-        "The bytes from the source do not have the " + what + " that it names.");
+        "The bytes from the source do not have the "
+            + what
+            + " that it names. If they are right, upload the object with a client.");
   }
 }

@@ -41,10 +41,12 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
 
   /// The attributes that the copy of a version must have.
   Headers translate(SourceVersion version, Optional<SourceAcl> acl) throws SourceFault {
-    if (of.lockable()) {
-      source.mustShowLocks(version);
-    }
-    return SourceAttributes.of(version, source.tags(version), acl, container());
+    var protections = new Protections(this, version);
+    protections.mustHaveKnownLocks();
+    Headers all = SourceAttributes.of(version, source.tags(version), acl, container());
+    return protections.losesLocks()
+        ? all.remove(Register.RETENTION.header()).remove(Register.LEGAL_HOLD.header())
+        : all;
   }
 
   /// Prepares the bucket for a copy with this ACL.
@@ -61,8 +63,12 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
 
   @Override
   public Held look(VersionId version) throws InterruptedException {
-    return held(
-        ForeignWrites.unlessLost(() -> cluster.writes().look(caller, path, Optional.of(version))));
+    return held(ForeignWrites.unlessLost(() -> record(version)));
+  }
+
+  /// As it is stored, perhaps sealed.
+  ObjectHead record(VersionId version) throws InterruptedException {
+    return cluster.writes().look(caller, path, Optional.of(version));
   }
 
   private Held held(ObjectHead head) throws InterruptedException {
@@ -74,7 +80,8 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
                   .anyMatch(kind -> RegisterCopy.isSetByClient(head, kind));
       return new Held(Held.Kind.BODY, clock, isTouched, origin(head), head.madeCurrent());
     }
-    Held.Kind ended = clock.isAfter(container().life()) ? Held.Kind.TOMBSTONE : Held.Kind.NOTHING;
+    boolean isOfClient = clock.isAfter(container().life()) && !ForeignClock.is(clock);
+    Held.Kind ended = isOfClient ? Held.Kind.TOMBSTONE : Held.Kind.NOTHING;
     return new Held(head.isMarker() ? Held.Kind.MARKER : ended, clock, false, "", Timestamp.ZERO);
   }
 

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.copy;
 
+import com.google.common.collect.Comparators;
 import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.remote.SourceFault;
@@ -12,11 +13,16 @@ public record Comparison(Kind kind, String detail, ContentCounts content, List<S
   static final Comparison EQUAL = new Comparison(Kind.EQUAL, "");
   static final Comparison CHANGED_HERE = new Comparison(Kind.CHANGED_HERE, "");
 
+  /// The gravest last.
   public enum Kind {
     /// It is here, or no longer at the source.
     EQUAL,
+    /// It has arrived, but something of it cannot be kept here.
+    ALTERED,
     /// A client has replaced, changed or removed it here. That is no fault.
     CHANGED_HERE,
+    /// A change by a client here hides a write at the source that it has not seen.
+    CONFLICT,
     /// Swift lists it, but answers 404, as after an expiry; or it has lost a segment.
     UNSERVED,
     MISSING,
@@ -40,15 +46,16 @@ public record Comparison(Kind kind, String detail, ContentCounts content, List<S
     Comparison run() throws SourceFault, InterruptedException;
   }
 
-  /// Goes on with another step if all is equal so far.
+  /// Goes on with another step, unless there is a fault already. The graver result counts.
   Comparison then(Step step) throws SourceFault, InterruptedException {
-    if (kind != Kind.EQUAL) {
+    if (kind.compareTo(Kind.UNSERVED) >= 0) {
       return this;
     }
     Comparison next = step.run();
     return new Comparison(
-        next.kind,
-        next.detail,
+        Comparators.max(kind, next.kind),
+        (next.kind.compareTo(kind) > 0 ? next.detail + " " + detail : detail + " " + next.detail)
+            .strip(),
         content.plus(next.content),
         Stream.concat(notes.stream(), next.notes.stream()).toList());
   }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.martlet.common.http.Conditions;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
-import org.martlet.common.protocol.ObjectHead;
 import org.martlet.remote.ObjectRef;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
@@ -99,11 +98,14 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
               "It differs in: size. It has %d bytes here, and %d at the source."
                   .formatted(size, there.size())));
     }
-    boolean keepsEtag =
-        SourceAttributes.hasDigest(there) || there.isJoined() || Attributes.isMadeOfParts(here);
-    if (hasSize && keepsEtag && !Conditions.unquoted(head.getOr("ETag", "")).equals(there.etag())) {
+    boolean hasEtag = !hasSize || Conditions.unquoted(head.getOr("ETag", "")).equals(there.etag());
+    if (!hasEtag && mustKeepEtag(there)) {
       return explained(new Comparison(Kind.DIFFERENT, "It differs in: etag."));
     }
+    Comparison same =
+        hasEtag
+            ? Comparison.EQUAL
+            : new Comparison(Kind.ALTERED, "Its ETag was no MD5, and is now that of its content.");
     ByteCheck bytes =
         new ByteCheck(local, placed.id(), plain(Optional.of(there.etag()).filter(any -> hasSize)));
     ContentCounts read =
@@ -114,7 +116,7 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
               fixed == Depth.Fixed.ALL_BYTES ? bytes.all() : ContentCounts.ZERO;
         };
     return read.damaged() == 0
-        ? Comparison.EQUAL.with(read)
+        ? same.with(read)
         : explained(
             new Comparison(
                     Kind.DIFFERENT,
@@ -122,13 +124,20 @@ record ContentCheck(ClusterName local, Placed placed, SourceVersion stored, Head
                 .with(read));
   }
 
+  private boolean mustKeepEtag(SourceVersion there) {
+    return there.isJoined()
+        || Attributes.isMadeOfParts(here)
+        || (SourceAttributes.hasDigest(there)
+            && !SourceAttributes.inventsEtags(local.source())
+            && !SourceChecksums.of(there).coverOneBody());
+  }
+
   private Comparison explained(Comparison difference) throws SourceFault, InterruptedException {
     return refers() ? new Referents(local).explain(here, difference) : difference;
   }
 
   private boolean isIn(ByteSample sample) throws InterruptedException {
-    ObjectHead record =
-        local.cluster().writes().look(local.caller(), local.path(), Optional.of(placed.id()));
-    return sample.has(local.path(), placed.version(), stored, record.attributes());
+    return sample.has(
+        local.path(), placed.version(), stored, local.record(placed.id()).attributes());
   }
 }

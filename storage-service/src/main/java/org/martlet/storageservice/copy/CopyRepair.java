@@ -114,24 +114,20 @@ record CopyRepair(ClusterName local, Placed placed) {
   /// Tags and ACLs belong to a body. The new one has them from the start, and then gets their
   /// clocks, which tell that a client has set them.
   private Stored put(Slot slot, NewObject object, Body body) throws InterruptedException {
-    ObjectHead old = look();
+    ObjectHead old = local.record(VersionId.NULL);
     List<Register> kept =
         Register.OF_CLIENTS.stream().filter(kind -> RegisterCopy.isSetByClient(old, kind)).toList();
     Headers attributes = object.attributes().copy();
     kept.forEach(kind -> attributes.set(kind.header(), old.register(kind)));
     ForeignWrites writes = local.cluster().writes();
     Stored stored = writes.put(local.caller(), slot, object.with(attributes, object.etag()), body);
-    ObjectHead now = look();
+    ObjectHead now = local.record(VersionId.NULL);
     if (now.data().equals(slot.clock())) {
       for (Register kind : kept) {
         writes.setAsOf(local.caller(), at(old.registerClock(kind)), now, kind, old.register(kind));
       }
     }
     return stored;
-  }
-
-  private ObjectHead look() throws InterruptedException {
-    return local.cluster().writes().look(local.caller(), local.path(), Optional.of(VersionId.NULL));
   }
 
   private Slot at(Timestamp clock) {

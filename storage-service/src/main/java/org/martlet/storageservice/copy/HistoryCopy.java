@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ForeignClock;
@@ -22,6 +23,9 @@ final class HistoryCopy {
   /// A batch cannot end among versions whose clocks depend on each other. This many can.
   static final int MAX_BATCH = 16_000;
 
+  private static final Set<Failure.Kind> OF_ONE_VERSION =
+      Set.of(Failure.Kind.INVALID, Failure.Kind.TOO_LARGE, Failure.Kind.WRONG_DIGEST);
+
   private final LocalName local;
   private final Placing placing;
   private final int batchSize;
@@ -31,6 +35,7 @@ final class HistoryCopy {
   private @Nullable Placed newest;
   private @Nullable Placed latest;
   private @Nullable SourceFault unreadable;
+  private @Nullable Failure refused;
 
   HistoryCopy(LocalName local, Placing placing, int batchSize) {
     this.local = local;
@@ -68,7 +73,7 @@ final class HistoryCopy {
 
   /// Copies the rest.
   ///
-  /// @throws SourceFault `UNREADABLE` also for an old version, after all others are copied
+  /// - Errors: an old version that cannot come fails only after all others are copied.
   Copied finish() throws SourceFault, InterruptedException {
     flush();
     if (before != null
@@ -79,6 +84,9 @@ final class HistoryCopy {
     }
     if (unreadable != null) {
       throw unreadable;
+    }
+    if (refused != null) {
+      throw refused;
     }
     return copied;
   }
@@ -117,6 +125,11 @@ final class HistoryCopy {
         } else {
           throw fault;
         }
+      } catch (Failure failure) {
+        if (newest == null || !OF_ONE_VERSION.contains(failure.kind())) {
+          throw failure;
+        }
+        refused = failure;
       }
     }
   }

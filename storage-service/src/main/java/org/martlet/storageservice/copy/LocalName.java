@@ -20,14 +20,14 @@ interface LocalName {
     static final Held NOTHING = new Held(Kind.NOTHING, Timestamp.ZERO, false, "", Timestamp.ZERO);
 
     enum Kind {
-      /// Also a tombstone that an earlier bucket of this name has left; then it has a clock.
+      /// Also the tombstone of a removed leftover, or of an earlier bucket; then it has a clock.
       NOTHING,
       BODY,
       MARKER,
       TOMBSTONE
     }
 
-    /// Whether a client has written or changed it. No copy writes a tombstone.
+    /// Whether a client has written or changed it.
     boolean isOfClient() {
       return kind != Kind.NOTHING
           && (kind == Kind.TOMBSTONE || isTouched || !ForeignClock.is(clock));

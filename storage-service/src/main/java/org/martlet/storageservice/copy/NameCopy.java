@@ -3,6 +3,7 @@ package org.martlet.storageservice.copy;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
@@ -173,6 +174,14 @@ public final class NameCopy {
     // A client may have changed it meanwhile.
     Placing.Placed now = placing(local).find(version);
     return now.equals(placed) ? first : new VersionCheck(local, now, depth).run();
+  }
+
+  /// Finds the copies of a name that the source has removed since.
+  ///
+  /// @param removes whether to remove those that no client has changed or locked
+  public void leftovers(String name, boolean removes, Consumer<Leftover> found)
+      throws SourceFault, InterruptedException {
+    new LeftoverSearch(local(name), removes, found).run();
   }
 
   /// The id of a version's copy, also if that has been removed; empty if it has not arrived.

@@ -58,13 +58,17 @@ final class PartsCopy {
   /// @param parts empty if they are unknown
   /// @param writer stores the manifest, unless the parts contradict the ETag or a checksum
   /// @return whether one of those has proved the bytes
-  boolean run(SourceVersion version, List<SourcePart> parts, LargeObjects.Writer writer)
+  boolean run(
+      SourceVersion version,
+      List<SourcePart> parts,
+      Encryption encryption,
+      LargeObjects.Writer writer)
       throws SourceFault, InterruptedException {
     Headers type =
         Headers.of(
             "Content-Type",
             version.headers().getOrDefault("content-type", "application/octet-stream"));
-    OpenUpload upload = uploads.begin(caller, path, type, Encryption.BY_DEFAULT);
+    OpenUpload upload = uploads.begin(caller, path, type, encryption);
     try {
       SourceChecksums whole = SourceChecksums.of(version);
       List<Piece> pieces = pieces(whole, parts.isEmpty() ? evenly(version.size()) : parts);
@@ -74,8 +78,8 @@ final class PartsCopy {
           whole.prove(pieces.stream().map(Piece::body).toList(), !parts.isEmpty())
               || pieces.stream().allMatch(piece -> piece.checksums.coverOneBody());
       boolean byEtag = Uploads.etag(List.copyOf(etags.values())).equals(version.etag());
-      if (!byEtag && !parts.isEmpty() && hasEtagOfParts(version)) {
-        throw CheckedBody.wrong("ETag");
+      if (!byEtag && !byChecksum && !parts.isEmpty() && hasEtagOfParts(version)) {
+        Transfers.each(pieces, piece -> mustReadAgain(version, piece, etags));
       }
       uploads.completeCopy(caller, upload, etags, version.etag(), writer);
       return byChecksum || byEtag;
@@ -85,10 +89,20 @@ final class PartsCopy {
     }
   }
 
+  /// In place of an invented ETag, two equal reads prove the bytes.
+  private void mustReadAgain(SourceVersion version, Piece piece, Map<Integer, String> etags)
+      throws SourceFault {
+    if (!SourceAttributes.inventsEtags(source)
+        || !Transfers.md5(source, version, piece.range).equals(etags.get(piece.number))) {
+      throw CheckedBody.wrong("ETag");
+    }
+  }
+
+  /// MinIO makes the ETag of an encrypted upload from sealed ones.
   private boolean hasEtagOfParts(SourceVersion version) {
     boolean isEncrypted =
         version.details() instanceof SourceVersion.S3 s3 && s3.encryption().isPresent();
-    return SourceAttributes.hasDigest(version) && !(isEncrypted && source.sealsEtagsOfParts());
+    return SourceAttributes.hasDigest(version) && !(isEncrypted && source.isMinio());
   }
 
   private static List<SourcePart> evenly(long size) {

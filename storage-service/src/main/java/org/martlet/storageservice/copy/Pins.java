@@ -81,7 +81,7 @@ public record Pins(SmallObjects objects, PinOwners owners) {
     return bucket.header(ListingAttributes.BUCKET_ID) + "/" + hash(path, id);
   }
 
-  private static String hash(ObjectPath path, String id) {
+  static String hash(ObjectPath path, String id) {
     return Hashing.sha256().hashString(path + "\0" + id, UTF_8).toString();
   }
 }

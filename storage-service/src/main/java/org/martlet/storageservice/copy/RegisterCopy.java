@@ -21,21 +21,13 @@ import org.martlet.storageservice.object.Retention;
 /// client has set here stays, and a lock only gets stronger.
 record RegisterCopy(ClusterName local, Placed placed) {
   void run() throws SourceFault, InterruptedException {
-    ObjectHead here = look();
+    ObjectHead here = local.record(placed.id());
     Map<Register, String> due = due(here);
     local.allowAcl(Optional.ofNullable(due.get(Register.ACL)));
     Slot slot = new Slot(local.path(), local.of(), placed.clock(), !placed.id().isNull());
     for (var one : due.entrySet()) {
       local.cluster().writes().set(local.caller(), slot, here, one.getKey(), one.getValue());
     }
-  }
-
-  boolean lacksLock() throws SourceFault, InterruptedException {
-    return placed.id().isLockable() && due(look()).keySet().stream().anyMatch(Register::isLock);
-  }
-
-  private ObjectHead look() throws InterruptedException {
-    return local.cluster().writes().look(local.caller(), local.path(), Optional.of(placed.id()));
   }
 
   private Map<Register, String> due(ObjectHead here) throws SourceFault {

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.copy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,6 +10,7 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.Register;
 import org.martlet.remote.Download;
+import org.martlet.remote.Source;
 import org.martlet.remote.SourceAcl;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
@@ -23,7 +25,7 @@ import org.martlet.storageservice.object.Symlink;
 
 /// Translates what a source says of a version into stored attributes.
 public final class SourceAttributes {
-  private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{32}(-[0-9]+)?");
+  private static final Pattern DIGEST = Pattern.compile("(?!0{32})[0-9a-f]{32}(-[0-9]+)?");
 
   private SourceAttributes() {}
 
@@ -109,10 +111,12 @@ public final class SourceAttributes {
         .map(open -> PublicAcl.NOBODY);
   }
 
-  /// Whether an ACL gives somebody a right that the copy does not give.
-  static boolean losesGrants(SourceAcl acl, ContainerInfo container) {
+  /// The rights of others than the owner that the copy does not give.
+  static List<String> lostGrants(SourceAcl acl, ContainerInfo container) {
     return acl.grants().stream()
-        .anyMatch(grant -> !grant.grantee().equals(acl.owner()) && !isKept(grant, container));
+        .filter(grant -> !grant.grantee().equals(acl.owner()) && !isKept(grant, container))
+        .map(grant -> grant.permission() + " for " + grant.grantee())
+        .toList();
   }
 
   private static boolean isKept(SourceAcl.Grant grant, ContainerInfo container) {
@@ -121,12 +125,19 @@ public final class SourceAttributes {
         && !container.rules().blocked().blockAcls();
   }
 
-  /// Whether the ETag must follow from the bytes. With SSE-KMS, it only looks like an MD5.
+  /// Whether the ETag should follow from the bytes. With SSE-KMS, it only looks like an MD5. MinIO
+  /// gives zeros to the files that it has found on its disk.
   public static boolean hasDigest(SourceVersion version) {
     boolean hasKms =
         version.details() instanceof SourceVersion.S3 s3
             && s3.encryption().filter(how -> how.startsWith("aws:kms")).isPresent();
     return !hasKms && !version.isJoined() && DIGEST.matcher(version.etag()).matches();
+  }
+
+  /// Whether a source may have invented an ETag that looks like a digest. MinIO does so with
+  /// `--no-compat`, and did by default until April 2020. Nothing else tells these objects.
+  static boolean inventsEtags(Source source) {
+    return source.isMinio();
   }
 
   /// Reads a static large object's manifest into memory.

@@ -1,10 +1,17 @@
 package org.martlet.storageservice.copy;
 
+import com.google.common.io.ByteStreams;
+import java.io.IOException;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
+import org.martlet.common.model.Md5;
 import org.martlet.remote.Download;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceFault;
@@ -56,6 +63,17 @@ final class Transfers {
       throw new SourceFault(SourceFault.Kind.CHANGED, "The object has changed during its copy.");
     }
     return download;
+  }
+
+  /// Reads some bytes, and stores nothing.
+  static String md5(Source source, SourceVersion version, ByteRange range) throws SourceFault {
+    MessageDigest md5 = Md5.digest();
+    try (Download download = open(source, version, range)) {
+      ByteStreams.exhaust(new DigestInputStream(new BlockingBody(download.body()).stream(), md5));
+    } catch (IOException e) {
+      throw brokenOff(e);
+    }
+    return HexFormat.of().formatHex(md5.digest());
   }
 
   /// A write blames a client for what the source has done.

@@ -2,6 +2,8 @@ package org.martlet.storageservice.copy;
 
 import java.util.Optional;
 import org.martlet.common.http.Headers;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
@@ -19,17 +21,17 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
   Comparison run() throws SourceFault, InterruptedException {
     Held held = placed.held();
     if (held.isOfClient() && !held.isCopy()) {
-      return Comparison.CHANGED_HERE;
+      return placed.id().isNull() ? hiddenBy(held) : Comparison.CHANGED_HERE;
     }
     Headers here = held.isCopy() ? local.attributes(placed.id()) : new Headers();
-    return depth == Depth.Fixed.RECORD
-        ? withSource(here)
-        : ContentCheck.ofParts(local, placed, here).then(() -> withSource(here));
+    Comparison parts =
+        depth == Depth.Fixed.RECORD ? Comparison.EQUAL : ContentCheck.ofParts(local, placed, here);
+    return parts.kind() == Kind.EQUAL ? parts.then(() -> withSource(here)) : parts;
   }
 
   private Comparison withSource(Headers here) throws SourceFault, InterruptedException {
     try {
-      return placed.held().isTouched() ? compareTouched(here) : compare(here);
+      return placed.held().isTouched() && !placed.isPresent() ? outdated(here) : compare(here);
     } catch (SourceFault fault) {
       return switch (fault.kind()) {
         case NO_SUCH_KEY ->
@@ -72,32 +74,34 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
     return new Comparison(Kind.DIFFERENT, "The source has replaced it. Copy it again.");
   }
 
-  /// A client has set its metadata, tags or locks. Its content must still be the source's.
-  private Comparison compareTouched(Headers here) throws SourceFault, InterruptedException {
-    if (new RegisterCopy(local, placed).lacksLock()) {
-      return new Comparison(Kind.DIFFERENT, "The source has a stronger lock. Copy it again.");
+  /// A client has set metadata, tags or locks on a body that the source has replaced.
+  private Comparison outdated(Headers here) throws SourceFault {
+    return CopyRepair.isEmpty(here)
+            && !placed.version().deleteMarker()
+            && CopyRepair.hasJoinedContent(describe())
+        ? new Comparison(Kind.DIFFERENT, CopyRepair.CHANGED_SINCE)
+        : new Comparison(
+            Kind.CONFLICT,
+            "The source has replaced it, and a client has changed its earlier copy here.");
+  }
+
+  /// A client's write, deletion or choice is in the place of the source's version.
+  private Comparison hiddenBy(Held ours) {
+    boolean isDeleted = ours.kind() != Held.Kind.BODY;
+    if (isDeleted && placed.version().deleteMarker()) {
+      return Comparison.EQUAL;
     }
-    if (depth == Depth.Fixed.RECORD) {
-      return Comparison.CHANGED_HERE;
-    }
-    if (!placed.isPresent()) {
-      return CopyRepair.isEmpty(here) && CopyRepair.hasJoinedContent(describe())
-          ? new Comparison(Kind.DIFFERENT, CopyRepair.CHANGED_SINCE)
-          : Comparison.CHANGED_HERE;
-    }
-    SourceVersion version = describe();
-    return AttributeCheck.hasSameSegments(version, here)
-        ? content(version, here).then(() -> Comparison.CHANGED_HERE)
-        : Comparison.CHANGED_HERE;
+    String change = "A client has " + (isDeleted ? "deleted" : "replaced") + " it here";
+    return placed
+            .version()
+            .modified()
+            .isAfter(Timestamp.max(ours.clock(), ours.chosenAt()).toInstant())
+        ? new Comparison(Kind.CONFLICT, change + ", and the source has written it later.")
+        : new Comparison(Kind.CHANGED_HERE, change + ".");
   }
 
   private SourceVersion describe() throws SourceFault {
     return local.source().describe(placed.version().in(local.of().bucket()));
-  }
-
-  private Comparison content(SourceVersion version, Headers here)
-      throws SourceFault, InterruptedException {
-    return new ContentCheck(local, placed, version, here).run(depth);
   }
 
   private Comparison compare(Headers here) throws SourceFault, InterruptedException {
@@ -110,29 +114,39 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
           ? new Comparison(Kind.MISSING, "")
           : replaced();
     }
-    return body.isEmpty()
-        ? position()
-        : new AttributeCheck(local, listed, body.get(), here)
-            .run()
-            .then(() -> content(body.get(), here))
-            .then(this::position);
+    if (body.isEmpty()) {
+      return position();
+    }
+    SourceVersion version = body.get();
+    return new AttributeCheck(local, placed, version, here)
+        .run()
+        .then(
+            () ->
+                AttributeCheck.hasSameSegments(version, here)
+                    ? new ContentCheck(local, placed, version, here).run(depth)
+                    : Comparison.EQUAL)
+        .then(() -> placed.held().isTouched() ? Comparison.CHANGED_HERE : Comparison.EQUAL)
+        .then(this::position);
   }
 
+  /// Whether what is current at the source is current here.
   private Comparison position() throws InterruptedException {
-    return placed.version().latest() && isBehindAnotherCopy()
-        ? new Comparison(
-            Kind.DIFFERENT,
-            "It is current at the source, but not here. Remove the versions that the source has removed.")
-        : Comparison.EQUAL;
-  }
-
-  private boolean isBehindAnotherCopy() throws InterruptedException {
-    if (ContainerVersioning.of(local.container()) == Versioning.NEVER) {
-      return false;
+    if (!placed.version().latest()
+        || ContainerVersioning.of(local.container()) == Versioning.NEVER) {
+      return Comparison.EQUAL;
     }
     Held current = local.current();
-    return !current.isOfClient()
-        && current.chosenAt().ticks() == 0
-        && !current.clock().equals(placed.held().clock());
+    boolean hasExpired =
+        current.kind() == Held.Kind.MARKER && !current.isOfClient() && placed.held().isTouched();
+    if (hasExpired || current.clock().equals(placed.held().clock())) {
+      return Comparison.EQUAL;
+    }
+    boolean isChosen = current.chosenAt().ticks() > 0 && !ForeignClock.is(current.chosenAt());
+    if (current.isOfClient() || isChosen) {
+      return hiddenBy(current);
+    }
+    return new Comparison(
+        Kind.DIFFERENT,
+        "It is current at the source, but not here. 'martlet import run --remove-leftovers' removes the versions that the source has removed.");
   }
 }

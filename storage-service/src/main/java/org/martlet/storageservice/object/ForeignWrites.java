@@ -141,7 +141,7 @@ public final class ForeignWrites {
   private static Failure notLockable() {
     return new Failure(
         Failure.Kind.INVALID,
-        "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began.");
+        "The version is locked, and cannot be locked here. It needs a version id, and a bucket that had Object Lock before its import began. Upload and lock it with a client, and delete this version here by its id.");
   }
 
   /// Sets a register of a copy. Tags and ACLs get a clock just above the one that was seen, so a
