@@ -223,8 +223,9 @@ public final class Likeness {
   }
 
   private static boolean isStricter(Object kept, Object wanted) {
-    return kept instanceof Retention more && wanted instanceof Retention less
-        ? more.until() >= less.until() && (more.isCompliance() || !less.isCompliance())
-        : kept.equals(true);
+    if (kept instanceof Retention more && wanted instanceof Retention less) {
+      return more.until() >= less.until() && (more.isCompliance() || !less.isCompliance());
+    }
+    return kept.equals(true);
   }
 }
