@@ -108,7 +108,9 @@ class IamClientsIT {
         .doesNotContain("app", "viewer@example.com");
     assertThat(aws("list-groups").findValuesAsString("GroupName"))
         .doesNotContain("writers", "viewers");
-    assertThat(aws("list-policies --scope Local").findValuesAsString("PolicyName"))
+    assertThat(
+            aws("list-policies --scope Local --policy-usage-filter PermissionsPolicy")
+                .findValuesAsString("PolicyName"))
         .doesNotContain("write");
   }
 

@@ -68,7 +68,11 @@ public final class BucketDocuments {
       if (text.length() > BucketExport.MAX_CHARACTERS) {
         throw new IllegalArgumentException("it is larger than any setting can be");
       }
-      Element document = Element.parse(text, root(setting));
+      // Ceph 16 has a name of its own for this one.
+      Element document =
+          Element.parse(
+              text.replace("BlockPublicAccessBlockConfiguration", "PublicAccessBlockConfiguration"),
+              root(setting));
       if (document.below().anyMatch(part -> !part.text().isBlank() && !part.is("IsTruncated"))) {
         documents.put(setting, document);
       }

@@ -154,6 +154,10 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
           String algorithm =
               one(document, "SSEAlgorithm", "AES256|aws:kms(:dsse)?").replace(":dsse", "");
           String key = document.find("KMSMasterKeyID");
+          if (!document.find("EncryptionType").matches("NONE|")) {
+            notes.accept(
+                "encryption: BlockedEncryptionTypes is left out, so clients may use SSE-C");
+          }
           if (!hasMasterKey && !(hasEncryptedDisks && algorithm.equals("AES256"))) {
             notes.accept(
                 "encryption is left out, so new objects are stored in the clear: give the cluster"
@@ -200,7 +204,8 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
     return xml(
         TAGS,
         "Tagging",
-        document -> {
+        given -> {
+          Element document = parent("Tagging", Element.of("TagSet", settableTags(given)));
           try {
             TagRules.ofBucket(document.bytes());
             return document.find("Key").isEmpty()
@@ -211,6 +216,19 @@ public record BucketExport(Archive archive, String name, Consumer<String> notes)
             return Optional.empty();
           }
         });
+  }
+
+  private List<Element> settableTags(Element tagging) {
+    List<Element> kept = new ArrayList<>();
+    for (Element tag : tagging.below().filter(one -> one.is("Tag")).toList()) {
+      if (tag.find("Key").startsWith("aws:")) {
+        notes.accept(
+            "tags: " + tag.find("Key") + " is left out, because only Amazon sets such tags");
+      } else {
+        kept.add(tag);
+      }
+    }
+    return kept;
   }
 
   public Optional<String> lifecycle() {

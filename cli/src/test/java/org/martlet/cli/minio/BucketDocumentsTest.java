@@ -51,6 +51,33 @@ class BucketDocumentsTest {
   }
 
   @Test
+  void cephsNameForThePublicAccessBlockIsUnderstood() {
+    String block =
+        "<BlockPublicAccessBlockConfiguration><BlockPublicAcls>false</BlockPublicAcls></BlockPublicAccessBlockConfiguration>";
+
+    assertThat(read(Map.of("publicAccessBlock", block)).grants().block()).isEmpty();
+    assertThat(notes).isEmpty();
+  }
+
+  @Test
+  void whatOnlyAmazonHasIsNamedAndCostsNothingElse() {
+    String tags =
+        "<Tagging><TagSet><Tag><Key>aws:cloudformation:stack-id</Key><Value>1</Value></Tag>"
+            + "<Tag><Key>team</Key><Value>blue</Value></Tag></TagSet></Tagging>";
+    String encryption =
+        "<ServerSideEncryptionConfiguration><Rule><ApplyServerSideEncryptionByDefault><SSEAlgorithm>AES256</SSEAlgorithm>"
+            + "</ApplyServerSideEncryptionByDefault><BlockedEncryptionTypes><EncryptionType>SSE-C</EncryptionType>"
+            + "</BlockedEncryptionTypes></Rule></ServerSideEncryptionConfiguration>";
+    BucketExport export =
+        read(Map.of("tagging", tags, "encryption", encryption)).export(Optional.empty());
+
+    assertThat(export.tags().orElseThrow()).contains("team").doesNotContain("aws:");
+    assertThat(export.encryption(true, false)).isPresent();
+    assertThat(String.join("\n", notes))
+        .contains("aws:cloudformation:stack-id", "BlockedEncryptionTypes");
+  }
+
+  @Test
   void namesOfTheSourceGetNoRights() {
     String given =
         policy(

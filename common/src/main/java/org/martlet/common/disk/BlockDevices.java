@@ -20,7 +20,8 @@ public record BlockDevices(Path sysfs) {
   public static final BlockDevices SYSTEM = new BlockDevices(Path.of("/sys"));
 
   private static final Pattern VIRTUAL_NAME = Pattern.compile("(vd|xvd|nbd|rbd).*");
-  private static final Set<String> VIRTUAL_VENDORS = Set.of("QEMU", "VMware", "Msft", "Google");
+  private static final Set<String> VIRTUAL_VENDORS =
+      Set.of("QEMU", "VMware", "Msft", "Google", "IET", "LIO-ORG");
 
   /// Never fails: what cannot be found out is [DiskKind#SSD].
   public DiskKind kindOf(Path directory) {

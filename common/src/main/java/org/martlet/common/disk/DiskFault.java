@@ -12,10 +12,12 @@ import java.util.List;
 /// [DiskOutOfHandles].
 public sealed class DiskFault extends IOException permits DiskFull, DiskOutOfHandles {
   /// `strerror` of ENOSPC and EDQUOT, of EMFILE and ENFILE: the JDK passes on the text and no
-  /// number.
-  private static final List<String> FULL = List.of("No space left on device", "quota exceeded");
+  /// number. musl has words of its own.
+  private static final List<String> FULL =
+      List.of("No space left on device", "quota exceeded", "Quota exceeded");
 
-  private static final List<String> OUT_OF_HANDLES = List.of("Too many open files");
+  private static final List<String> OUT_OF_HANDLES =
+      List.of("Too many open files", "No file descriptors available");
 
   private final DiskOperation operation;
   private final Path path;

@@ -56,7 +56,8 @@ class BlockDevicesTest {
     "nvme0n1, 0, , SSD",
     "loop3, 1, , HDD",
     "vda, 1, 0x1af4, SSD",
-    "sdb, 1, QEMU, SSD"
+    "sdb, 1, QEMU, SSD",
+    "sdb, 1, IET, SSD"
   })
   void aDiskAndItsPartitionsAreOfOneKind(String name, int rotational, String vendor, DiskKind kind)
       throws IOException {

@@ -25,7 +25,7 @@ class DiskFaultTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"No space left on device", "Disk quota exceeded"})
+  @ValueSource(strings = {"No space left on device", "Disk quota exceeded", "Quota exceeded"})
   void tellsAFullDiskFromABrokenOne(String text) {
     assertThat(DiskFault.of(DiskOperation.WRITE, FILE, new IOException(text)))
         .isInstanceOf(DiskFull.class);

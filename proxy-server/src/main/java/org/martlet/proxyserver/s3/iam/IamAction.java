@@ -35,7 +35,7 @@ enum IamAction {
   CREATE_POLICY("PolicyName PolicyDocument Path Description Tags.member.N.Key Tags.member.N.Value"),
   GET_POLICY("PolicyArn"),
   DELETE_POLICY("PolicyArn"),
-  LIST_POLICIES("Scope OnlyAttached PathPrefix Marker MaxItems"),
+  LIST_POLICIES("Scope OnlyAttached PolicyUsageFilter PathPrefix Marker MaxItems"),
   CREATE_POLICY_VERSION("PolicyArn PolicyDocument SetAsDefault"),
   GET_POLICY_VERSION("PolicyArn VersionId"),
   SET_DEFAULT_POLICY_VERSION("PolicyArn VersionId"),

@@ -41,8 +41,14 @@ record IamPolicies(PolicyAdministration policies, Manager by, IamForm form, IamR
   void list() throws InterruptedException {
     String scope = form.raw().choice("Scope", "All", "AWS", "Local").orElse("All");
     boolean onlyAttached = form.raw().flag("OnlyAttached");
+    // No policy is a permissions boundary here.
+    boolean ofBoundaries =
+        form.raw()
+            .choice("PolicyUsageFilter", "PermissionsPolicy", "PermissionsBoundary")
+            .equals(Optional.of("PermissionsBoundary"));
     List<Found> wanted =
         belowPrefix()
+            .filter(one -> !ofBoundaries)
             .filter(
                 one -> !scope.equals(NamedPolicy.BUILT_IN.containsKey(one.name) ? "Local" : "AWS"))
             .filter(one -> !onlyAttached || !holders(one.policy).isEmpty())
