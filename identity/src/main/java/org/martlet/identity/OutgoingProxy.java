@@ -42,13 +42,22 @@ public record OutgoingProxy(HostAndPort address, Optional<Secret> authorization)
       String name = url.getScheme() + "_proxy";
       String proxy = variable(variables, name);
       return proxy.isEmpty()
-              || ProviderLink.isLoopback(url.getHost())
+              || ProviderLink.isLoopback(host(url))
               || Splitter.onPattern("[,\\s]+")
                   .splitToStream(variable(variables, "no_proxy").toLowerCase(Locale.ROOT))
                   .anyMatch(exempt -> exempts(exempt, url))
           ? Optional.empty()
           : Optional.of(parse(name, proxy));
     };
+  }
+
+  /// Java's URI has neither host nor port if the name has an underscore.
+  private static String authority(URI url) {
+    return url.getRawAuthority().replaceFirst(".*@", "");
+  }
+
+  private static String host(URI url) {
+    return authority(url).replaceFirst(":\\d*$", "");
   }
 
   private static String variable(Map<String, String> variables, String name) {
@@ -79,12 +88,14 @@ public record OutgoingProxy(HostAndPort address, Optional<Secret> authorization)
 
   /// @param entry `*`, a domain or an address, perhaps with a port, or a network
   private static boolean exempts(String entry, URI url) {
-    String host = url.getHost().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
+    String host = host(url).toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
     int slash = entry.indexOf('/');
     if (slash >= 0) {
       return isIn(host, entry.substring(0, slash), entry.substring(slash + 1));
     }
-    int port = url.getPort() >= 0 ? url.getPort() : url.getScheme().equals("https") ? 443 : 80;
+    int port =
+        HostAndPort.fromString(authority(url))
+            .getPortOrDefault(url.getScheme().equals("https") ? 443 : 80);
     String domain = entry.replaceAll("^\\*?\\.|[\\[\\]]", "");
     return entry.equals("*")
         || Stream.of(host, host + ":" + port)

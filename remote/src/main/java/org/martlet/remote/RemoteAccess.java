@@ -2,6 +2,9 @@ package org.martlet.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -11,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.martlet.common.json.OrEmpty;
 
 /// What an operator says about another store: where it is, and how to log in.
 ///
@@ -22,6 +26,9 @@ import java.util.stream.Stream;
 /// @param region of S3, or in Keystone's catalog
 /// @param storageUrl in place of the one that Swift's log-in names
 /// @param ca certificates as PEM, which are trusted in place of Java's authorities
+/// @param sessionToken of a temporary key of S3
+/// @param buckets the only ones of S3 that imports see, for a key that may not list them
+/// @param virtualHosts whether S3 wants the bucket in the host name
 public record RemoteAccess(
     String url,
     Optional<String> accessKey,
@@ -31,7 +38,10 @@ public record RemoteAccess(
     String secret,
     Optional<String> region,
     Optional<String> storageUrl,
-    Optional<String> ca) {
+    Optional<String> ca,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<String> sessionToken,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty List<String> buckets,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty boolean virtualHosts) {
   public static final int MAX_CA = 32_000;
   public static final int MAX_TEXT = 512;
   public static final String REGION = "[\\w.-]{1,64}";
@@ -58,7 +68,10 @@ public record RemoteAccess(
         secret,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        false);
   }
 
   /// @throws IllegalArgumentException that tells the operator what is wrong
@@ -85,7 +98,21 @@ public record RemoteAccess(
           root.getRawPath().isEmpty(),
           "the URL of an S3 store ends after its host and port: leave out the bucket");
       require(storageUrl.isEmpty(), "only Swift has a storage URL");
+      require(
+          sessionToken.orElse("none").matches("[!-~]{1,8192}"),
+          "a session token has 1 to 8192 ASCII characters, without spaces");
+      require(
+          buckets.size() <= 100
+              && buckets.stream()
+                  .allMatch(name -> name != null && name.matches("\\w[\\w.-]{0,254}")),
+          "name up to 100 buckets, each with letters, digits, '.', '-' and '_'");
+      require(
+          !virtualHosts || !InetAddresses.isInetAddress(server(root).getHost()),
+          "virtual hosts need a URL with a host name, not with an address");
     } else {
+      require(
+          sessionToken.isEmpty() && buckets.isEmpty() && !virtualHosts,
+          "only S3 has session tokens, named buckets and virtual hosts");
       require(
           region.isEmpty() || usesKeystone(),
           "TempAuth has no regions; for Keystone, name the project");
@@ -139,16 +166,27 @@ public record RemoteAccess(
     require(url.length() <= MAX_TEXT && url.matches("https?://[^?#]+"), problem);
     try {
       URI parsed = new URI(new URI(url.replaceFirst("/+$", "")).toASCIIString());
+      // Java sees no host in a name with an underscore, which Compose allows.
+      URI plain = new URI(parsed.toString().replace('_', 'x'));
       require(
-          parsed.getHost() != null
-              && parsed.getRawUserInfo() == null
-              && parsed.getPort() != 0
-              && parsed.getPort() <= 65_535,
+          plain.getHost() != null
+              && plain.getRawUserInfo() == null
+              && plain.getPort() != 0
+              && plain.getPort() <= 65_535,
           problem);
+      require(
+          parsed.getHost() != null || parsed.getScheme().equals("http"),
+          "TLS allows no underscore in a host name: give the store another name");
       return parsed;
     } catch (URISyntaxException withTheUrl) {
       throw new IllegalArgumentException(problem);
     }
+  }
+
+  /// The host of a URL, with the port that it names or implies.
+  public static HostAndPort server(URI url) {
+    return HostAndPort.fromString(url.getRawAuthority())
+        .withDefaultPort(url.getScheme().equals("http") ? 80 : 443);
   }
 
   /// @throws IllegalArgumentException unless it is one line of a bounded length

@@ -29,9 +29,11 @@ public final class ReplicationKey {
         .toString();
   }
 
-  /// The same access with the key that follows from its own.
+  /// The same access with the key that follows from its own. None follows from a temporary key.
   public static RemoteAccess from(RemoteAccess given) {
-    if (given.accessKey().isEmpty() || originOf(given.login()).isPresent()) {
+    if (given.accessKey().isEmpty()
+        || given.sessionToken().isPresent()
+        || originOf(given.login()).isPresent()) {
       return given;
     }
     return new RemoteAccess(
@@ -43,6 +45,9 @@ public final class ReplicationKey {
         secretFrom(given.secret()),
         given.region(),
         given.storageUrl(),
-        given.ca());
+        given.ca(),
+        Optional.empty(),
+        given.buckets(),
+        given.virtualHosts());
   }
 }

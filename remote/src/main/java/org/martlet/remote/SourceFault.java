@@ -18,19 +18,37 @@ public final class SourceFault extends Exception {
     UNREADABLE,
     /// The source refuses the credentials or the request. Repeating it does not help.
     REFUSED,
-    /// The source fails, throttles, or responds with nonsense. Nothing is known; try again later.
+    /// The source responds, but with something else than its API allows. Waiting rarely helps.
+    NOT_UNDERSTOOD,
+    /// The source fails or throttles. Nothing is known; try again later.
     UNAVAILABLE
   }
 
   private final Kind kind;
+  private final boolean isRejection;
 
   public SourceFault(Kind kind, String message) {
     this(kind, message, null);
   }
 
   public SourceFault(Kind kind, String message, @Nullable Throwable cause) {
+    this(kind, message, cause, kind == Kind.NOT_UNDERSTOOD);
+  }
+
+  private SourceFault(Kind kind, String message, @Nullable Throwable cause, boolean isRejection) {
     super(message, cause);
     this.kind = kind;
+    this.isRejection = isRejection;
+  }
+
+  public SourceFault asRejection() {
+    return new SourceFault(kind, String.valueOf(getMessage()), getCause(), true);
+  }
+
+  /// Whether the store has answered, and has not asked for patience. If it serves other requests
+  /// meanwhile, the fault lies with this one.
+  public boolean isRejection() {
+    return isRejection;
   }
 
   public Kind kind() {

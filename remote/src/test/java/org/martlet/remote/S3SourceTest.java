@@ -50,13 +50,13 @@ class S3SourceTest {
   @Test
   void aListingThatLoopsIsDisorderedOrIsCutOffFails() {
     store.then(200, page("1")).then(200, page("2")).then(200, page("1"));
-    assertFails(Kind.UNAVAILABLE, "does not get past", this::list);
+    assertFails(Kind.NOT_UNDERSTOOD, "does not get past", this::list);
     store.then(200, page("", "b", "a"));
-    assertFails(Kind.UNAVAILABLE, "'a' follows 'b'", this::list);
+    assertFails(Kind.NOT_UNDERSTOOD, "'a' follows 'b'", this::list);
     store.then(200, page("", "a").replace("</ListBucketResult>", ""));
-    assertFails(Kind.UNAVAILABLE, "cut off", this::list);
+    assertFails(Kind.NOT_UNDERSTOOD, "cut off", this::list);
     store.then(200, "<Error><Code>InternalError</Code></Error>");
-    assertFails(Kind.UNAVAILABLE, "no ListBucketResult", this::list);
+    assertFails(Kind.UNAVAILABLE, "InternalError", this::list);
   }
 
   @Test
@@ -94,7 +94,7 @@ class S3SourceTest {
         .then(200, "<a>".repeat(99))
         .then(200, "<!DOCTYPE a [<!ENTITY e 'x'>]>" + page("", "&e;"));
     for (String words : List.of("longer than", "too many elements", "not S3's XML")) {
-      assertFails(Kind.UNAVAILABLE, words, this::list);
+      assertFails(Kind.NOT_UNDERSTOOD, words, this::list);
     }
   }
 
@@ -152,7 +152,7 @@ class S3SourceTest {
   void noticesASourceThatIgnoresRangeConditionOrVersion() {
     store.then(200, "text", HEAD).then(200, "text", HEAD).then(200, "text", HEAD);
     assertFails(
-        Kind.UNAVAILABLE,
+        Kind.NOT_UNDERSTOOD,
         "other bytes",
         () -> source.open(OBJECT, Optional.of(new ByteRange(0, 2))));
     assertFails(

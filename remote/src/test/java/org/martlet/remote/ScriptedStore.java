@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.martlet.common.http.Body;
@@ -53,6 +54,23 @@ public final class ScriptedStore {
   Source s3(String url) {
     return connector.open(
         new Remote(RemoteKind.S3, url, "us-east-1", RemoteAccess.s3(url, "key", "secret")));
+  }
+
+  static RemoteAccess s3(String url, String token, List<String> buckets, boolean virtualHosts) {
+    Optional<String> none = Optional.empty();
+    return new RemoteAccess(
+        url,
+        Optional.of("key"),
+        none,
+        Optional.empty(),
+        none,
+        "secret",
+        none,
+        none,
+        none,
+        Optional.of(token).filter(given -> !given.isEmpty()),
+        buckets,
+        virtualHosts);
   }
 
   /// Lines up the first log-in, too.

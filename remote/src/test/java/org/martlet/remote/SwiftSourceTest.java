@@ -29,7 +29,10 @@ class SwiftSourceTest {
         "secret",
         Optional.ofNullable(region),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        false);
   }
 
   static String page(String name) {

@@ -171,7 +171,17 @@ public final class SourcePlan {
                 .formatted(Sheet.shown(there)));
       }
       RemoteApi source = new RemoteApi(api, remote, there);
-      List<String> names = source.buckets(this::isWanted);
+      List<String> names;
+      try {
+        names = source.buckets(this::isWanted);
+      } catch (Refused e) {
+        // A project of Keystone outlives its account, or has never had one.
+        if (e.status() != 404 || accounts.size() == 1 || !options.sourceAccounts.isEmpty()) {
+          throw e;
+        }
+        warn("the account " + there + " is left out. " + e.getMessage());
+        continue;
+      }
       if (options.buckets.isEmpty() || !names.isEmpty()) {
         Import run = into(here, Optional.empty(), Import.Origin.SWIFT);
         pair(source, run, new ImportFromSwift(run, source).plan(names));

@@ -1,6 +1,8 @@
 package org.martlet.cli.remote;
 
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.GivenFile;
@@ -73,6 +75,23 @@ final class RemoteAddCommand extends RemoteSubcommand {
   private String secretFile = "";
 
   @Option(
+      names = "--session-token-file",
+      paramLabel = "FILE",
+      description = "A file with the session token of a temporary key of S3.")
+  private Optional<String> tokenFile = Optional.empty();
+
+  @Option(
+      names = "--bucket",
+      paramLabel = "NAME",
+      description = "For a key of S3 that may not list the buckets; can be repeated.")
+  private List<String> buckets = new ArrayList<>();
+
+  @Option(
+      names = "--virtual-hosts",
+      description = "Put the bucket into the host name, as some S3 stores demand.")
+  private boolean virtualHosts;
+
+  @Option(
       names = "--region",
       paramLabel = "NAME",
       description =
@@ -94,13 +113,20 @@ final class RemoteAddCommand extends RemoteSubcommand {
   @Option(names = "--replace", description = "Replace a remote of this name, as for a new secret.")
   private boolean replace;
 
+  @Option(
+      names = "--moved",
+      description =
+          "Like --replace, for the same store at a new URL. Imports and rules go on there.")
+  private boolean moved;
+
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     JsonNode sent =
-        api.callAsSent(RemoteRequests.ADD, new RemoteRequests.Adding(name, replace), access());
+        api.callAsSent(
+            RemoteRequests.ADD, new RemoteRequests.Adding(name, replace, moved), access());
     out.println(
         json ? sent.toString() : RemoteCommand.line(api.read(sent, RemoteCheck.class), "is added"));
   }
@@ -128,7 +154,10 @@ final class RemoteAddCommand extends RemoteSubcommand {
             GivenFile.text(secretFile, "--secret-file").strip(),
             region,
             storageUrl,
-            caFile.map(file -> GivenFile.text(file, "--remote-ca " + file)));
+            caFile.map(file -> GivenFile.text(file, "--remote-ca " + file)),
+            tokenFile.map(file -> GivenFile.text(file, "--session-token-file").strip()),
+            buckets,
+            virtualHosts);
     try {
       access.check();
     } catch (IllegalArgumentException e) {

@@ -258,12 +258,14 @@ class ImportRunIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"garage", "seaweedfs"})
+  @ValueSource(strings = {"ceph", "garage", "seaweedfs"})
   void theObjectsOfOtherStoresArriveEqual(String bucket) throws IOException {
     try (RealS3 store =
-            bucket.equals("garage")
-                ? new RealGarage(root.resolve(bucket))
-                : new RealSeaweedFs(root.resolve(bucket));
+            switch (bucket) {
+              case "ceph" -> new RealCeph(root.resolve(bucket));
+              case "garage" -> new RealGarage(root.resolve(bucket));
+              default -> new RealSeaweedFs(root.resolve(bucket));
+            };
         S3Client old = store.s3()) {
       old.createBucket(make -> make.bucket(bucket));
       fill(old, bucket);

@@ -81,7 +81,13 @@ abstract class S3Contract extends SourceContract {
     s3.completeMultipartUpload(
         b -> b.bucket("parts").key("o").uploadId(id).multipartUpload(m -> m.parts(parts)));
     SourceVersion version = source.describe(history("parts", "o", 9).getFirst().in("parts"));
-    assertThat(source.parts(version)).extracting(SourcePart::size).isEqualTo(sizes);
+    assertThat(source.parts(version))
+        .extracting(SourcePart::size)
+        .isEqualTo(knowsParts() ? sizes : List.of());
+  }
+
+  boolean knowsParts() {
+    return true;
   }
 
   @Test
@@ -139,6 +145,8 @@ abstract class S3Contract extends SourceContract {
     for (BucketSetting setting : BucketSetting.values()) {
       source.setting("settings", setting).ifPresent(text -> found.put(setting, text));
     }
+    // Ceph sends documents without any text.
+    found.values().removeIf(text -> text.replaceAll("<[^>]*>", "").isBlank());
     assertThat(found.get(BucketSetting.LIFECYCLE)).contains("logs/");
     assertThat(found)
         .doesNotContainKeys(

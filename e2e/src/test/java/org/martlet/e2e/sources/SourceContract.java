@@ -21,6 +21,7 @@ import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.replication.RowNames;
+import org.martlet.identity.OutgoingProxy;
 import org.martlet.remote.Download;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.ObjectPage;
@@ -64,7 +65,8 @@ abstract class SourceContract {
           .toList();
 
   private final EventLoops loops = EventLoops.start(1);
-  private final Connections connections = new Connections(loops, Connections.TIMEOUTS);
+  private final Connections connections =
+      new Connections(loops, Connections.TIMEOUTS, OutgoingProxy.Choice.NONE);
   final List<String> sent = new ArrayList<>();
   final Connector connector =
       new Connector(

@@ -216,7 +216,8 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
 
   private boolean mayPass(Exception problem, SourceName name) throws InterruptedException {
     if (problem instanceof SourceFault fault) {
-      return fault.kind() == SourceFault.Kind.UNAVAILABLE && bothList(name);
+      return fault.kind() == SourceFault.Kind.NOT_UNDERSTOOD
+          || (fault.kind() == SourceFault.Kind.UNAVAILABLE && bothList(name));
     }
     return problem instanceof Failure failure
         && switch (failure.kind()) {

@@ -34,7 +34,8 @@ record SourceWalk(
     /// The source has no further name in this bucket.
     default void leaves(Position last) throws InterruptedException {}
 
-    /// The source lacks the bucket, or refuses to list it. The walk goes on with the next one.
+    /// The source lacks the bucket, refuses to list it, or is not understood. The walk goes on with
+    // the next one.
     default void refused(Position at, SourceFault fault) throws InterruptedException {}
   }
 
@@ -78,8 +79,7 @@ record SourceWalk(
             || (pass.purpose().copies() && of.get().state() == BucketImport.State.ATTACHED)) {
           return;
         }
-        VersionPage page =
-            sides.source(of.get()).versions(of.get().bucket(), "", "", next.get(), pageSize);
+        VersionPage page = page(of.get(), next.get());
         next = page.next();
         for (ListedVersion version : page.versions()) {
           if (end.filter(new Position(start.bucket(), version.name())::isAfter).isPresent()) {
@@ -100,6 +100,19 @@ record SourceWalk(
         throw new Obstacle(fault);
       }
       visitor.refused(new Position(start.bucket(), names.previous), fault);
+    }
+  }
+
+  /// One garbled response does not end the bucket.
+  private VersionPage page(BucketImport of, VersionMarker after) throws SourceFault {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return sides.source(of).versions(of.bucket(), "", "", after, pageSize);
+      } catch (SourceFault fault) {
+        if (fault.kind() != SourceFault.Kind.NOT_UNDERSTOOD || attempt == 3) {
+          throw fault;
+        }
+      }
     }
   }
 

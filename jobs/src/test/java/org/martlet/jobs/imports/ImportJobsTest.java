@@ -238,6 +238,17 @@ class ImportJobsTest {
   }
 
   @Test
+  void aListingThatIsNeverUnderstoodFailsItsBucket() throws Exception {
+    fill("a", 10);
+    sides.source.beforeRequest =
+        () -> {
+          throw new SourceFault(SourceFault.Kind.NOT_UNDERSTOOD, "out of order");
+        };
+    assertThat(pass(Purpose.COPY).state()).isEqualTo(State.FAILED);
+    assertThat(report()).map(one -> one.bucket()).containsExactly("AUTH_a/a");
+  }
+
+  @Test
   void anOutageOrAFullClusterMakesItWaitAndFailsNoName() throws Exception {
     fill("a", 100);
     sides.beforeCopy =

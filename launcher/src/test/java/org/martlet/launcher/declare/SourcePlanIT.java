@@ -3,8 +3,13 @@ package org.martlet.launcher.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +54,11 @@ class SourcePlanIT {
     String url = "http://" + source.api.proxy().host();
     machine.api.call(
         RemoteRequests.ADD,
-        new RemoteRequests.Adding("s3", false),
+        new RemoteRequests.Adding("s3", false, false),
         RemoteAccess.s3(url, key.id(), key.secret()));
     machine.api.call(
         RemoteRequests.ADD,
-        new RemoteRequests.Adding("swift", false),
+        new RemoteRequests.Adding("swift", false, false),
         RemoteAccess.tempAuth(url, "shop:owner", PASSWORD));
     there = new Account(source.api, "shop");
     here = new Account(machine.api, "new");
@@ -186,6 +191,58 @@ class SourcePlanIT {
     assertThat(header(shop, "", KEY)).contains("hidden");
     assertThat(header(shop, "/papers", READ)).contains("other:ann");
     assertThat(header(shop, "/papers", "X-History-Location")).contains("Old_Papers");
+  }
+
+  private void respondAsKeystoneAndSwift(HttpExchange exchange) throws IOException {
+    String own = "http://127.0.0.1:" + exchange.getLocalAddress().getPort() + "/v1/AUTH_live";
+    String path = exchange.getRequestURI().getPath();
+    String body =
+        switch (path) {
+          case "/v3/auth/tokens" ->
+              """
+              {"token": {"expires_at": "2099-01-01T00:00:00Z", "catalog": [{"type": "object-store",
+                "endpoints": [{"interface": "public", "url": "%s"}]}]}}"""
+                  .formatted(own);
+          case "/v3/projects" -> "{\"projects\": [{\"id\": \"gone\"}, {\"id\": \"live\"}]}";
+          default -> "[]";
+        };
+    exchange.getResponseHeaders().set("X-Subject-Token", "token");
+    exchange.getResponseHeaders().set("X-Trans-Id", "tx");
+    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+    exchange.sendResponseHeaders(path.endsWith("gone") ? 410 : 200, isHead ? -1 : body.length());
+    exchange.getResponseBody().write(isHead ? new byte[0] : body.getBytes(StandardCharsets.UTF_8));
+    exchange.close();
+  }
+
+  @Test
+  void aDeletedAccountOfSwiftIsLeftOut() throws Exception {
+    HttpServer swift =
+        HttpServer.create(
+            new InetSocketAddress("127.0.0.1", 0), 0, "/", this::respondAsKeystoneAndSwift);
+    swift.start();
+    try {
+      Optional<String> none = Optional.empty();
+      machine.api.call(
+          RemoteRequests.ADD,
+          new RemoteRequests.Adding("keystone", false, false),
+          new RemoteAccess(
+              "http://127.0.0.1:" + swift.getAddress().getPort(),
+              none,
+              none,
+              Optional.empty(),
+              Optional.of("id"),
+              "secret",
+              none,
+              none,
+              none,
+              none,
+              List.of(),
+              false));
+      assertThat(run(plan("keystone", "--no-users")))
+          .contains("the account AUTH_gone is left out", "AUTH_live into");
+    } finally {
+      swift.stop(0);
+    }
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.remote;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,19 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses, GivenNames name
 
   public record Named(String remote) {}
 
-  public record Adding(String remote, @OrEmpty boolean replace) {}
+  public record Adding(
+      String remote,
+      @OrEmpty boolean replace,
+      @JsonPropertyDescription(
+              "Replaces it with the same store at a new URL, also while it is in use.")
+          @OrEmpty
+          boolean moved) {
+    Remotes.Replacing replacing() {
+      return moved
+          ? Remotes.Replacing.MOVED
+          : replace ? Remotes.Replacing.ANY : Remotes.Replacing.NONE;
+    }
+  }
 
   public record RemotePage(List<RemoteInfo> remotes, Optional<String> next) {}
 
@@ -101,7 +114,7 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses, GivenNames name
     call.changes(name);
     try {
       return remotes
-          .add(name, call.body(), call.parameters().replace(), uses)
+          .add(name, call.body(), call.parameters().replacing(), uses)
           .orElseThrow(
               () ->
                   new ApiException(

@@ -18,6 +18,7 @@ import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.remote.RemoteRequests.Named;
 import org.martlet.remote.BucketSetting;
@@ -172,11 +173,16 @@ public record SourceRequests(StorageService services) {
   private RemoteBuckets buckets(AdminCall<BucketsAfter, None> call)
       throws SourceFault, InterruptedException {
     BucketsAfter asked = call.parameters();
-    List<String> names =
-        source(asked.remote, asked.account).buckets(asked.after).stream()
-            .map(SourceBucket::name)
-            .toList();
-    return new RemoteBuckets(names, names.reversed().stream().findFirst());
+    Source source = source(asked.remote, asked.account);
+    try {
+      List<String> names = source.buckets(asked.after).stream().map(SourceBucket::name).toList();
+      return new RemoteBuckets(names, names.reversed().stream().findFirst());
+    } catch (SourceFault e) {
+      if (e.kind() != SourceFault.Kind.NO_SUCH_BUCKET) {
+        throw e;
+      }
+      throw new ApiException(ApiCode.NOT_FOUND, "The remote lacks it: " + e.getMessage());
+    }
   }
 
   private RemoteSettings settings(AdminCall<Place, None> call)

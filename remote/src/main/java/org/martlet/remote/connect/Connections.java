@@ -2,20 +2,24 @@ package org.martlet.remote.connect;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.client.ClientTls;
+import org.martlet.common.http.client.Gateway;
 import org.martlet.common.http.client.HttpClientConfig;
 import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.wire.EventLoops;
+import org.martlet.identity.OutgoingProxy;
 import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.wire.Transport;
 
@@ -34,6 +38,7 @@ public final class Connections implements AutoCloseable {
 
   private final EventLoops loops;
   private final Timeouts timeouts;
+  private final OutgoingProxy.Choice proxies;
   private final Cache<Pool, HttpClient> clients =
       CacheBuilder.newBuilder()
           .maximumSize(256)
@@ -41,9 +46,10 @@ public final class Connections implements AutoCloseable {
               gone -> Objects.requireNonNull(gone.getValue()).close())
           .build();
 
-  private record Pool(String url, Optional<String> ca) {}
+  private record Pool(String url, Optional<String> ca, Optional<OutgoingProxy> proxy) {}
 
-  public Connections(EventLoops loops, Timeouts timeouts) {
+  public Connections(EventLoops loops, Timeouts timeouts, OutgoingProxy.Choice proxies) {
+    this.proxies = proxies;
     this.loops = loops;
     this.timeouts = timeouts;
   }
@@ -53,22 +59,31 @@ public final class Connections implements AutoCloseable {
   }
 
   public Transport transport(RemoteAccess access) {
-    return (server, request) -> Transport.over(client(access), timeouts).send(server, request);
+    return (server, request) ->
+        Transport.over(client(access, server), timeouts).send(server, request);
   }
 
-  private HttpClient client(RemoteAccess access) throws HttpFault {
+  private HttpClient client(RemoteAccess access, URI server) throws HttpFault {
     try {
+      Optional<OutgoingProxy> proxy = proxies.to(server);
       return clients.get(
-          new Pool(access.url(), access.ca()),
+          new Pool(access.url(), access.ca(), proxy),
           () ->
-              new NettyHttpClient(
+              NettyHttpClient.toOutside(
                   loops,
                   POOL,
                   ClientTls.trusting(access.authorities()),
-                  new SimpleMeterRegistry()));
+                  proxy.map(Connections::gateway)));
     } catch (ExecutionException e) {
       throw HttpFault.of(e);
+    } catch (IOException e) {
+      throw new HttpFault(HttpFault.Kind.CONNECT, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private static Gateway gateway(OutgoingProxy proxy) {
+    return new Gateway(
+        new Endpoint(proxy.address().getHost(), proxy.address().getPort()), proxy.authorization());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.martlet.remote.s3;
 
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +38,12 @@ record Element(String name, StringBuilder content, List<Element> children) {
     } catch (XMLStreamException e) {
       throw new IllegalArgumentException("it is not XML, or is cut off", e);
     }
+  }
+
+  /// Looks only at the beginning.
+  static boolean isRoot(String name, byte[] xml) {
+    return new String(xml, 0, Math.min(xml.length, 200), StandardCharsets.ISO_8859_1)
+        .matches("(?s)\\s*(<\\?[^>]*>\\s*)?<" + name + "[\\s/>].*");
   }
 
   private static Element read(XMLStreamReader reader) throws XMLStreamException {

@@ -45,7 +45,15 @@ record ErrorReply(Reply reply, String code, String message, Optional<String> reg
   SourceFault fault() {
     return switch (code) {
       case "NoSuchBucket" -> as(Kind.NO_SUCH_BUCKET);
-      case "RequestTimeout", "SlowDown", "RequestTimeTooSkewed" -> as(Kind.UNAVAILABLE);
+      case "RequestTimeout", "SlowDown", "SlowDownRead", "SlowDownWrite", "RequestTimeTooSkewed" ->
+          as(Kind.UNAVAILABLE);
+      case "ExpiredToken" ->
+          reply.fault(
+              Kind.REFUSED,
+              "the temporary key has expired: run 'martlet remote add --replace' with a new one");
+      // Of Alibaba, Huawei and Tencent.
+      case "SecondLevelDomainForbidden", "VirtualHostDomainRequired", "PathStyleDomainForbidden" ->
+          reply.fault(Kind.REFUSED, code + ": add the remote with --virtual-hosts");
       default -> reply.unexpected(detail());
     };
   }

@@ -6,9 +6,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.remote.ListedVersion;
@@ -33,9 +38,10 @@ record ListingXml(Element root, boolean isEncoded) {
         last -> all.and("start-after", last.name()));
   }
 
-  static Pages.Sent versions(Element document, Query all) {
+  /// @param mayBeApart whether the store may list versions and delete markers one after the other
+  static Pages.Sent versions(Element document, Query all, boolean mayBeApart) {
     ListingXml xml = new ListingXml(document.one("ListVersionsResult"));
-    return xml.sent(
+    List<Entry> listed =
         xml.root.children().stream()
             .filter(child -> child.name().equals("Version") || child.name().equals("DeleteMarker"))
             .map(
@@ -43,15 +49,55 @@ record ListingXml(Element root, boolean isEncoded) {
                     xml.entry(
                         version,
                         Optional.of(version.text("VersionId").orElse(ListedVersion.NULL)),
-                        flag(version, "IsLatest"))),
+                        flag(version, "IsLatest")))
+            .toList();
+    Optional<VersionMarker> next =
         xml.root
             .text("NextKeyMarker")
-            .map(
-                key ->
-                    after(
-                        all,
-                        new VersionMarker(xml.name(key), xml.root.text("NextVersionIdMarker")))),
+            .flatMap(key -> xml.marker(key, listed))
+            .map(key -> new VersionMarker(key, xml.root.text("NextVersionIdMarker")));
+    return xml.sent(
+        (mayBeApart ? merged(listed, next) : listed).stream(),
+        next.map(marker -> after(all, marker)),
         last -> after(all, last));
+  }
+
+  /// Ceph 16 and Swift do not encode it. Empty if the listing must go on from its last entry.
+  private Optional<String> marker(String key, List<Entry> listed) {
+    if (listed.stream().anyMatch(entry -> entry.name().equals(key))) {
+      return Optional.of(key);
+    }
+    return decoded(key);
+  }
+
+  /// Versity's gateway and RustFS send two lists, each in order. Other pages stay as they are.
+  private static List<Entry> merged(List<Entry> listed, Optional<VersionMarker> last) {
+    int[] turns =
+        IntStream.range(1, listed.size())
+            .filter(i -> of(listed.get(i)).deleteMarker() != of(listed.get(i - 1)).deleteMarker())
+            .toArray();
+    if (turns.length != 1) {
+      return listed;
+    }
+    Comparator<Entry> order =
+        Entry.BY_NAME
+            .thenComparing(entry -> !of(entry).latest())
+            .thenComparing(entry -> last.equals(Optional.of(entry.marker())))
+            .thenComparing(entry -> of(entry).modified(), Comparator.reverseOrder());
+    Deque<Entry> first = new ArrayDeque<>(listed.subList(0, turns[0]));
+    List<Entry> all = new ArrayList<>();
+    for (Entry other : listed.subList(turns[0], listed.size())) {
+      while (!first.isEmpty() && order.compare(first.getFirst(), other) <= 0) {
+        all.add(first.removeFirst());
+      }
+      all.add(other);
+    }
+    all.addAll(first);
+    return all;
+  }
+
+  private static ListedVersion of(Entry entry) {
+    return entry.version().orElseThrow();
   }
 
   static Query after(Query all, VersionMarker marker) {
@@ -92,15 +138,16 @@ record ListingXml(Element root, boolean isEncoded) {
   }
 
   private String name(String listed) {
-    String name =
+    return decoded(listed)
+        .orElseThrow(() -> new IllegalArgumentException("a name is not UTF-8: " + listed));
+  }
+
+  private Optional<String> decoded(String listed) {
+    return Optional.ofNullable(
         isEncoded
             ? PercentCoding.decode(
                 new String(listed.replace('+', ' ').getBytes(UTF_8), StandardCharsets.ISO_8859_1))
-            : listed;
-    if (name == null) {
-      throw new IllegalArgumentException("a name is not UTF-8: " + listed);
-    }
-    return name;
+            : listed);
   }
 
   private static boolean flag(Element parent, String name) {

@@ -70,7 +70,7 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
     return reply;
   }
 
-  private static boolean isEnabled(Reply setting, String root, String field) throws SourceFault {
+  static boolean isEnabled(Reply setting, String root, String field) throws SourceFault {
     return setting.parse(
         reply ->
             Element.document(reply.content())

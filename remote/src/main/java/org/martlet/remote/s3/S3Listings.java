@@ -1,12 +1,16 @@
 package org.martlet.remote.s3;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.martlet.common.replication.RowNames;
@@ -25,7 +29,7 @@ import org.martlet.remote.wire.Reply;
 ///
 /// - Threads: any; blocks.
 final class S3Listings {
-  static final Query BUCKETS = Query.NONE.and("max-buckets", "10000");
+  private static final Query BUCKETS = Query.NONE.and("max-buckets", "10000");
   private static final int MAX_BUCKET_PAGES = 1000;
 
   /// MinIO adds this to the marker of a first page.
@@ -33,19 +37,57 @@ final class S3Listings {
 
   private final S3Requests requests;
   private final RemoteKind kind;
-  private volatile boolean lacksVersions;
+  private final List<String> named;
+  private final Set<String> withoutVersions =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(10_000).<String, Boolean>build().asMap());
 
-  S3Listings(S3Requests requests, RemoteKind kind) {
+  /// @param named the buckets, if the store is not to be asked for them
+  S3Listings(S3Requests requests, RemoteKind kind, List<String> named) {
     this.kind = kind;
     this.requests = requests;
+    this.named = named;
+  }
+
+  /// Whether its objects have been listed in place of versions.
+  boolean lacksVersions(String bucket) {
+    return withoutVersions.contains(bucket);
+  }
+
+  /// Cloudflare's R2 refuses a limit, without which Amazon refuses large accounts.
+  Reply bucketPage(String token) throws SourceFault {
+    Reply reply = requests.get("", BUCKETS.and("continuation-token", token));
+    return reply.status() == 501 || reply.status() == 400
+        ? requests.get("", Query.NONE.and("continuation-token", token))
+        : reply;
+  }
+
+  /// The shortest listing of a bucket.
+  @CanIgnoreReturnValue
+  Reply tried(String bucket) throws SourceFault {
+    Reply reply = requests.get(bucket, Query.NONE.and("list-type", "2").and("max-keys", "1"));
+    page(reply, xml -> ListingXml.objects(xml, Query.NONE, Optional.empty()));
+    return reply;
   }
 
   /// S3 cannot begin after a name, and promises no order, so this reads all pages.
   List<SourceBucket> buckets(String after) throws SourceFault {
     NavigableMap<String, SourceBucket> first = new TreeMap<>(RowNames::compare);
+    if (!named.isEmpty()) {
+      for (String bucket : named) {
+        if (RowNames.compare(bucket, after) > 0) {
+          tried(bucket);
+          first.put(
+              bucket,
+              new SourceBucket(
+                  bucket, Optional.empty(), OptionalLong.empty(), OptionalLong.empty()));
+        }
+      }
+      return List.copyOf(first.values());
+    }
     String token = "";
     for (int page = 0; page < MAX_BUCKET_PAGES; page++) {
-      Reply reply = requests.get("", BUCKETS.and("continuation-token", token));
+      Reply reply = bucketPage(token);
       if (!reply.isSuccess()) {
         throw ErrorReply.of(reply).fault();
       }
@@ -57,7 +99,12 @@ final class S3Listings {
                     .flatMap(all -> all.all("Bucket"))
                     .map(S3Listings::bucket)
                     .forEach(bucket -> first.put(bucket.name(), bucket));
-                return list.text("ContinuationToken").orElse("");
+                // R2 pages them as it does objects.
+                return list.text(
+                        list.text("IsTruncated").isPresent()
+                            ? "NextContinuationToken"
+                            : "ContinuationToken")
+                    .orElse("");
               });
       first.headMap(after, true).clear();
       while (first.size() > Source.MAX_PAGE) {
@@ -68,7 +115,7 @@ final class S3Listings {
       }
     }
     throw new SourceFault(
-        SourceFault.Kind.UNAVAILABLE, "the source's list of buckets does not end");
+        SourceFault.Kind.NOT_UNDERSTOOD, "the source's list of buckets does not end");
   }
 
   private static SourceBucket bucket(Element bucket) {
@@ -109,7 +156,7 @@ final class S3Listings {
           ? versions(bucket, prefix, delimiter, VersionMarker.START, limit)
           : Pages.page(List.of(), limit, false);
     }
-    if (!lacksVersions) {
+    if (!lacksVersions(bucket)) {
       Query all = query(Query.flag("versions"), prefix, delimiter, limit);
       VersionPage page =
           read(
@@ -118,7 +165,7 @@ final class S3Listings {
               after,
               limit,
               marked -> ListingXml.after(all, marked));
-      if (!lacksVersions) {
+      if (!lacksVersions(bucket)) {
         return page;
       }
     }
@@ -129,11 +176,32 @@ final class S3Listings {
     Reply reply = requests.get(bucket, query);
     // A store with versions may refuse only these parameters, and must not lose its history by
     // that.
-    if (isNotImplemented(reply) && isNotImplemented(requests.get(bucket, Query.flag("versions")))) {
-      lacksVersions = true;
+    if ((isNotImplemented(reply) && isNotImplemented(requests.get(bucket, Query.flag("versions"))))
+        || listsObjects(reply)) {
+      if (reply.isSuccess()) {
+        mustHaveNoHistory(bucket, reply);
+      }
+      withoutVersions.add(bucket);
       return Pages.Sent.NOTHING;
     }
-    return page(reply, xml -> ListingXml.versions(xml, all));
+    return page(reply, xml -> ListingXml.versions(xml, all, kind == RemoteKind.S3));
+  }
+
+  /// Google answers a request for versions in a form of its own, and so do stores that ignore it.
+  static boolean listsObjects(Reply versions) {
+    return versions.isSuccess() && Element.isRoot("ListBucketResult", versions.content());
+  }
+
+  private void mustHaveNoHistory(String bucket, Reply versions) throws SourceFault {
+    Reply setting = requests.get(bucket, Query.flag("versioning"));
+    if (!setting.isSuccess() && !ErrorReply.of(setting).isNotImplemented()) {
+      throw ErrorReply.of(setting).fault();
+    }
+    if (setting.isSuccess() && S3Bucket.isEnabled(setting, "VersioningConfiguration", "Status")) {
+      throw versions.fault(
+          SourceFault.Kind.NOT_UNDERSTOOD,
+          "the bucket keeps versions, but does not list them as S3 does. Suspend its versioning to import only the current objects");
+    }
   }
 
   /// After a plain name as the marker, MinIO can report the end too early: it counts names that it
@@ -174,6 +242,9 @@ final class S3Listings {
   }
 
   static Pages.Sent page(Reply reply, Function<Element, Pages.Sent> parser) throws SourceFault {
+    if (reply.isSuccess() && Element.isRoot("Error", reply.content())) {
+      throw reply.fault(SourceFault.Kind.UNAVAILABLE, ErrorReply.of(reply).code());
+    }
     if (reply.isSuccess()) {
       return reply.parse(sent -> parser.apply(Element.document(sent.content())));
     }

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.remote.Remote;
+import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.wire.Query;
 import org.martlet.remote.wire.Reply;
@@ -24,7 +25,12 @@ final class S3Places {
       Pattern.compile(
           "(https?://s3(?:-fips)?(?:\\.dualstack)?)(?:[.-][a-z]{2}-[a-z-]+\\d)?(\\.amazonaws\\.com(?:\\.cn)?)");
 
+  /// MinIO's admin API looks like a bucket `minio`.
+  private static final Pattern HOST_NAME =
+      Pattern.compile("(?!minio$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+
   private final S3Signer signer;
+  private final boolean hasVirtualHosts;
   private final Place home;
   private final Cache<String, Place> elsewhere =
       CacheBuilder.newBuilder().maximumSize(10_000).build();
@@ -32,8 +38,9 @@ final class S3Places {
   private record Place(URI server, String region) {}
 
   S3Places(Remote remote, InstantSource clock) {
-
-    this.signer = new S3Signer(remote.access().login(), remote.access().secret(), clock);
+    RemoteAccess access = remote.access();
+    this.signer = new S3Signer(access.login(), access.secret(), access.sessionToken(), clock);
+    this.hasVirtualHosts = access.virtualHosts();
     this.home = new Place(URI.create(remote.endpoint()), remote.region());
   }
 
@@ -74,17 +81,20 @@ final class S3Places {
   }
 
   private Reply send(Place place, Unsigned request, Sender sender) throws SourceFault {
-    String target =
-        "/"
-            + PercentCoding.encode(request.bucket)
-            + (request.name.isEmpty() ? "" : "/" + PercentCoding.encodePath(request.name))
-            + request.query;
+    URI server = place.server;
+    String path = "/" + PercentCoding.encodePath(request.name);
+    if (hasVirtualHosts && HOST_NAME.matcher(request.bucket).matches()) {
+      server = URI.create(server.toString().replace("://", "://" + request.bucket + "."));
+    } else {
+      path = "/" + PercentCoding.encode(request.bucket) + (request.name.isEmpty() ? "" : path);
+    }
+    String target = path + request.query;
     return sender.send(
-        place.server,
+        server,
         target,
         signer.sign(
             request.method,
-            URI.create(place.server + target),
+            URI.create(server + target),
             place.region,
             request.headers,
             request.body));

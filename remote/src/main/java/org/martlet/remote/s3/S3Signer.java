@@ -3,6 +3,7 @@ package org.martlet.remote.s3;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.net.HostAndPort;
 import java.net.URI;
 import java.time.Clock;
 import java.time.InstantSource;
@@ -15,6 +16,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 
 /// Signs requests to an S3 API with Signature Version 4.
 ///
@@ -27,7 +29,15 @@ public final class S3Signer {
   private final Clock clock;
 
   public S3Signer(String accessKey, String secret, InstantSource clock) {
-    this.key = AwsCredentialsIdentity.create(accessKey, secret);
+    this(accessKey, secret, Optional.empty(), clock);
+  }
+
+  /// @param token of a temporary key
+  S3Signer(String accessKey, String secret, Optional<String> token, InstantSource clock) {
+    this.key =
+        token.isPresent()
+            ? AwsSessionCredentialsIdentity.create(accessKey, secret, token.get())
+            : AwsCredentialsIdentity.create(accessKey, secret);
     this.clock = clock.withZone(ZoneOffset.UTC);
   }
 
@@ -36,14 +46,20 @@ public final class S3Signer {
   /// @param body empty to leave it unsigned
   public Headers sign(
       String method, URI url, String region, Headers headers, Optional<byte[]> body) {
+    // Java's URI has no host if its name has an underscore.
+    HostAndPort server = HostAndPort.fromString(url.getRawAuthority());
     SdkHttpRequest.Builder request =
         SdkHttpRequest.builder()
             .method(SdkHttpMethod.fromValue(method))
-            .uri(url)
+            .uri(URI.create(url.toString().replaceFirst("//[^/?]*", "//host")))
+            .host(server.getHost().contains(":") ? "[" + server.getHost() + "]" : server.getHost())
+            .port(server.getPortOrDefault(-1))
             .encodedPath(url.getRawPath());
     // The SDK signs text as UTF-8, and a value has one char for each byte.
     headers.forEach(
         (name, value) -> request.appendHeader(name, new String(value.getBytes(ISO_8859_1), UTF_8)));
+    // Google changes this one before it checks the signature.
+    request.removeHeader("Accept-Encoding");
     var signing =
         SignRequest.builder(key)
             .request(request.build())
@@ -55,6 +71,7 @@ public final class S3Signer {
             .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, body.isPresent());
     body.map(ContentStreamProvider::fromByteArrayUnsafe).ifPresent(signing::payload);
     Headers signed = new Headers();
+    headers.all("Accept-Encoding").forEach(value -> signed.add("Accept-Encoding", value));
     signer
         .sign(signing.build())
         .request()

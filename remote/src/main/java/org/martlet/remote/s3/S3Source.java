@@ -65,10 +65,10 @@ public final class S3Source implements Source {
     this.kind = remote.kind();
     this.secret = new Secret(remote.access().secret());
     this.requests = new S3Requests(remote, http, clock);
-    this.listings = new S3Listings(requests, kind);
+    this.listings = new S3Listings(requests, kind, remote.access().buckets());
   }
 
-  /// Finds out kind and region from the list of buckets.
+  /// Finds out kind and region from the list of buckets, or else from the first named bucket.
   public static Remote discover(RemoteAccess access, SourceHttp http, InstantSource clock)
       throws SourceFault {
     String endpoint = RemoteAccess.parse(access.url()).toString();
@@ -78,9 +78,18 @@ public final class S3Source implements Source {
                 RemoteKind.S3, endpoint, access.region().orElse(S3Signer.DEFAULT_REGION), access),
             http,
             clock);
-    Reply reply = requests.get("", S3Listings.BUCKETS);
+    S3Listings listings = new S3Listings(requests, RemoteKind.S3, List.of());
+    Reply reply = listings.bucketPage("");
+    if (!reply.isSuccess() && !access.buckets().isEmpty()) {
+      reply = listings.tried(access.buckets().getFirst());
+    }
     if (!reply.isSuccess()) {
-      throw ErrorReply.of(reply).fault();
+      ErrorReply error = ErrorReply.of(reply);
+      throw error.code().equals("AccessDenied")
+          ? reply.fault(
+              SourceFault.Kind.REFUSED,
+              "AccessDenied. If the key may not list the buckets, name them with --bucket")
+          : error.fault();
     }
     return new Remote(
         kindOf(reply),
@@ -93,8 +102,8 @@ public final class S3Source implements Source {
   }
 
   private static RemoteKind kindOf(Reply buckets) throws SourceFault {
-    Element list =
-        buckets.parse(reply -> Element.document(reply.content()).one("ListAllMyBucketsResult"));
+    String root = S3Listings.listsObjects(buckets) ? "ListBucketResult" : "ListAllMyBucketsResult";
+    Element list = buckets.parse(reply -> Element.document(reply.content()).one(root));
     String server = buckets.header("Server").orElse("").toLowerCase(Locale.ROOT);
     if (server.startsWith("martlet") || buckets.header(ReplicationKey.OFFER).isPresent()) {
       return RemoteKind.MARTLET;
@@ -390,16 +399,26 @@ public final class S3Source implements Source {
 
   /// [Reply#download] notices if a store without version ids sends another version.
   private Reply send(Read read, ObjectRef object, Query query, Headers headers) throws SourceFault {
+    boolean isFlat = listings.lacksVersions(object.bucket());
     String id =
         object
             .id()
-            .filter(given -> !(refusesVersionIds && given.equals(ListedVersion.NULL)))
+            .filter(given -> !((isFlat || refusesVersionIds) && given.equals(ListedVersion.NULL)))
             .orElse("");
     Reply reply =
         requests.send(read, object.bucket(), object.name(), query.and("versionId", id), headers);
     if (reply.status() == 501 && id.equals(ListedVersion.NULL) && query.equals(Query.NONE)) {
       refusesVersionIds = true;
       return send(read, object, query, headers);
+    }
+    // Google unpacks such an object for those who do not ask for gzip.
+    if (reply.header("x-goog-stored-content-encoding").equals(Optional.of("gzip"))
+        && !headers.contains("Accept-Encoding")) {
+      reply.body().close();
+      return send(read, object, query, headers.copy().set("Accept-Encoding", "gzip"));
+    }
+    if (isFlat) {
+      reply.headers().remove("x-amz-version-id");
     }
     return reply;
   }

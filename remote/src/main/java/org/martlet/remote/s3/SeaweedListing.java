@@ -173,7 +173,8 @@ record SeaweedListing(S3Requests requests, String bucket, String delimiter) {
   private Sent fetch(String prefix, String cut, VersionMarker after, int limit) throws SourceFault {
     Query all = S3Listings.query(Query.flag("versions"), prefix, cut, limit);
     return S3Listings.page(
-        requests.get(bucket, ListingXml.after(all, after)), xml -> ListingXml.versions(xml, all));
+        requests.get(bucket, ListingXml.after(all, after)),
+        xml -> ListingXml.versions(xml, all, false));
   }
 
   private static List<Entry> entries(VersionPage page) {

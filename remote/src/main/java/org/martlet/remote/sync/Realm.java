@@ -107,7 +107,8 @@ public record Realm(
   /// How to connect to a cluster. Nobody logs in there.
   RemoteAccess access(String url) {
     Optional<String> none = Optional.empty();
-    return new RemoteAccess(url, none, none, Optional.empty(), none, key, none, none, ca);
+    return new RemoteAccess(
+        url, none, none, Optional.empty(), none, key, none, none, ca, none, List.of(), false);
   }
 
   private static void require(boolean holds, String otherwise) {

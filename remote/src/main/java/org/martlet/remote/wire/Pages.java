@@ -53,7 +53,7 @@ public final class Pages {
       if (!asked.add(Sha256.hex(next.get().toString().getBytes(UTF_8)))
           || asked.size() > MAX_REQUESTS) {
         throw new SourceFault(
-            Kind.UNAVAILABLE,
+            Kind.NOT_UNDERSTOOD,
             "the source's listing does not get past '"
                 + PercentCoding.encodePath(after.name())
                 + "'");
@@ -66,7 +66,7 @@ public final class Pages {
         }
         if (RowNames.compare(entry.name(), last.name()) < 0 || !seen.add(entry.marker())) {
           throw new SourceFault(
-              Kind.UNAVAILABLE,
+              Kind.NOT_UNDERSTOOD,
               "the source's listing is out of order: '%s' follows '%s'"
                   .formatted(
                       PercentCoding.encodePath(entry.name()),

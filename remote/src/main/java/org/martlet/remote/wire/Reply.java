@@ -119,7 +119,7 @@ public record Reply(String about, int status, Headers headers, byte[] content, B
       return parser.apply(this);
     } catch (IllegalArgumentException | DateTimeException | JacksonException e) {
       throw fault(
-          SourceFault.Kind.UNAVAILABLE, "the response is not understood: " + e.getMessage());
+          SourceFault.Kind.NOT_UNDERSTOOD, "the response is not understood: " + e.getMessage());
     }
   }
 
@@ -132,7 +132,9 @@ public record Reply(String about, int status, Headers headers, byte[] content, B
               + header("Location").map(to -> ", perhaps " + to).orElse(""));
     }
     boolean lasts = status != 404 && !SourceHttp.isPassing(status);
-    return fault(lasts ? SourceFault.Kind.REFUSED : SourceFault.Kind.UNAVAILABLE, detail);
+    SourceFault fault =
+        fault(lasts ? SourceFault.Kind.REFUSED : SourceFault.Kind.UNAVAILABLE, detail);
+    return SourceHttp.asksForPatience(status) ? fault : fault.asRejection();
   }
 
   /// Gives up the body.

@@ -70,9 +70,13 @@ public final class SourceHttp {
         .orElseGet(Headers::new);
   }
 
-  /// Swift's rate limit has the status 498.
   static boolean isPassing(int status) {
-    return status == 408 || status == 429 || status == 498 || Response.isServerError(status);
+    return asksForPatience(status) || Response.isServerError(status);
+  }
+
+  /// Swift's rate limit has the status 498.
+  static boolean asksForPatience(int status) {
+    return status == 408 || status == 429 || status == 498;
   }
 
   private Reply repeat(Read read, URI server, Supplier<Request> requests) throws SourceFault {
@@ -104,18 +108,21 @@ public final class SourceHttp {
 
   /// Adds the usual headers, and describes the request for messages.
   static String prepare(URI server, Request request) {
-    request.headers().set("User-Agent", "martlet").set("Accept-Encoding", "identity");
+    request.headers().set("User-Agent", "martlet").setIfAbsent("Accept-Encoding", "identity");
     return request.method()
         + " "
         + server.getScheme()
         + "://"
         + server.getRawAuthority()
-        + request.target();
+        // A long name must leave room for the reason.
+        + request.target().replaceFirst("^([^?]{120})[^?]+", "$1...");
   }
 
   static SourceFault failed(String about, HttpFault fault) {
     return new SourceFault(
-        SourceFault.Kind.UNAVAILABLE,
+        fault.kind() == HttpFault.Kind.PROTOCOL || fault.kind() == HttpFault.Kind.TOO_LARGE
+            ? SourceFault.Kind.NOT_UNDERSTOOD
+            : SourceFault.Kind.UNAVAILABLE,
         about + " failed: " + tlsProblem(fault).orElse(fault.getMessage()),
         fault);
   }

@@ -1,5 +1,6 @@
 package org.martlet.remote.wire;
 
+import com.google.common.net.HostAndPort;
 import java.net.URI;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Body;
@@ -9,6 +10,7 @@ import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
+import org.martlet.remote.RemoteAccess;
 
 /// Sends one request, and waits for the head of its response. It follows no redirect.
 @FunctionalInterface
@@ -18,11 +20,10 @@ public interface Transport {
 
   static Transport over(HttpClient client, Timeouts timeouts) {
     return (server, request) -> {
-      boolean plain = server.getScheme().equals("http");
-      int usual = plain ? 80 : 443;
-      String host = server.getHost().replace("[", "").replace("]", "");
+      HostAndPort address = RemoteAccess.server(server);
       request.headers().setIfAbsent("Host", server.getRawAuthority());
-      Endpoint to = new Endpoint(host, server.getPort() < 0 ? usual : server.getPort(), plain);
+      Endpoint to =
+          new Endpoint(address.getHost(), address.getPort(), server.getScheme().equals("http"));
       // A long body waits for consent, or a refusal could be lost with the connection.
       boolean waits = request.body().length() > Body.LONG_CHUNK;
       HttpClient.Call call =

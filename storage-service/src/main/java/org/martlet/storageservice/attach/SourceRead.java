@@ -99,7 +99,7 @@ record SourceRead(
     } catch (SourceFault fault) {
       return switch (fault.kind()) {
         case NO_SUCH_KEY, CHANGED, UNREADABLE, REFUSED -> Optional.empty();
-        case NO_SUCH_BUCKET, UNAVAILABLE -> throw fault;
+        case NO_SUCH_BUCKET, NOT_UNDERSTOOD, UNAVAILABLE -> throw fault;
       };
     }
   }

@@ -45,7 +45,7 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
             new Comparison(
                 placed.isPresent() ? Kind.DIFFERENT : Kind.MISSING,
                 String.valueOf(fault.getMessage()));
-        case NO_SUCH_BUCKET, REFUSED, UNAVAILABLE -> throw fault;
+        case NO_SUCH_BUCKET, REFUSED, NOT_UNDERSTOOD, UNAVAILABLE -> throw fault;
       };
     }
   }

@@ -68,6 +68,15 @@ public final class Remotes {
   /// @param buckets counted up to [Source#MAX_PAGE]
   public record RemoteCheck(RemoteInfo remote, int buckets) {}
 
+  /// Whose place a remote may take.
+  public enum Replacing {
+    NONE,
+    /// One that is in use keeps its endpoint.
+    ANY,
+    /// That of the same store at another endpoint. Its uses and grants stay.
+    MOVED
+  }
+
   /// Knows what needs a remote.
   @FunctionalInterface
   public interface Uses {
@@ -93,9 +102,8 @@ public final class Remotes {
 
   /// Finds out what a store is, tries it, and only then stores it.
   ///
-  /// @param replace whether it may take another's place. One that is in use keeps its endpoint
   /// @return empty if the name is taken by another one
-  public Optional<RemoteCheck> add(String name, RemoteAccess access, boolean replace, Uses uses)
+  public Optional<RemoteCheck> add(String name, RemoteAccess access, Replacing replace, Uses uses)
       throws SourceFault, InterruptedException {
     try {
       access.check();
@@ -108,17 +116,26 @@ public final class Remotes {
         old.flatMap(stored -> stored.open(name, keys))
             .filter(known -> List.of(access, ReplicationKey.from(access)).contains(known.access()))
             .isPresent();
-    if (content.isPresent() && !replace && !isSame) {
+    if (content.isPresent() && replace == Replacing.NONE && !isSame) {
       return Optional.empty();
     }
     Remote remote = connector.discover(access);
-    if (old.isPresent() && !old.get().endpoint().equals(remote.endpoint())) {
-      requireUnused(name, uses, "get another endpoint");
+    if (replace == Replacing.MOVED) {
+      if (!existing(name).map(StoredRemote::kind).equals(Optional.of(remote.kind()))) {
+        throw new Failure(
+            Failure.Kind.CONFLICT,
+            "The store at this URL is of another kind than the remote "
+                + name
+                + ": check the URL, or use --replace.");
+      }
+    } else if (old.isPresent() && !old.get().endpoint().equals(remote.endpoint())) {
+      requireUnused(name, uses, "get another endpoint", " If it is the same store, use --moved.");
     }
     int buckets = connector.open(remote).buckets("").size();
     List<RemoteGrant> grants =
         old.flatMap(stored -> stored.open(name, keys))
-            .filter(known -> known.endpoint().equals(remote.endpoint()))
+            .filter(
+                known -> replace == Replacing.MOVED || known.endpoint().equals(remote.endpoint()))
             .map(Remote::grants)
             .orElse(List.of());
     return Optional.of(new RemoteCheck(store(name, content, remote.with(grants)), buckets));
@@ -207,7 +224,7 @@ public final class Remotes {
 
   public void remove(String name, Uses uses) throws InterruptedException {
     existing(name);
-    requireUnused(name, uses, "be removed");
+    requireUnused(name, uses, "be removed", "");
     objects.delete(name);
     opened.invalidate(name);
   }
@@ -280,13 +297,14 @@ public final class Remotes {
         remote.map(Remote::grants).orElse(List.of()));
   }
 
-  private static void requireUnused(String name, Uses uses, String change)
+  private static void requireUnused(String name, Uses uses, String change, String advice)
       throws InterruptedException {
     Optional<String> use = uses.of(name);
     if (use.isPresent()) {
       throw new Failure(
           Failure.Kind.CONFLICT,
-          "The remote %s cannot %s while %s needs it.".formatted(name, change, use.get()));
+          "The remote %s cannot %s while %s needs it.%s"
+              .formatted(name, change, use.get(), advice));
     }
   }
 

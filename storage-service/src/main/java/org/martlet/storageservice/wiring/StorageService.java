@@ -31,6 +31,7 @@ import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.runtime.Sleeper;
+import org.martlet.identity.OutgoingProxy;
 import org.martlet.remote.connect.Connections;
 import org.martlet.storageservice.AbandonedUploads;
 import org.martlet.storageservice.ObjectLayers;
@@ -346,7 +347,8 @@ public record StorageService(
     return new Remotes(
         own.in(Remotes.ACCOUNT, Remotes.CONTAINER, Remotes.MAX_BYTES),
         cluster.sealing(),
-        new Connections(process.loops(), Connections.TIMEOUTS).connector(process.clock()),
+        new Connections(process.loops(), Connections.TIMEOUTS, OutgoingProxy.by(System.getenv()))
+            .connector(process.clock()),
         new SecureRandom());
   }
 

@@ -12,6 +12,7 @@ import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
 import org.martlet.remote.Remote;
 import org.martlet.remote.RemoteAccess;
+import org.martlet.remote.RemoteGrant;
 import org.martlet.remote.RemoteKind;
 import org.martlet.remote.ScriptedStore;
 import org.martlet.remote.Source;
@@ -31,6 +32,10 @@ class RemotesTest {
   private final Remotes elsewhere = new Remotes(objects, keys, store.connector, new Random(2));
 
   private boolean add(String url, String secret, boolean replace) throws Exception {
+    return add(url, secret, replace ? Remotes.Replacing.ANY : Remotes.Replacing.NONE);
+  }
+
+  private boolean add(String url, String secret, Remotes.Replacing replace) throws Exception {
     store.then(200, ScriptedStore.BUCKETS).then(200, ScriptedStore.BUCKETS);
     return remotes.add("old", RemoteAccess.s3(url, "key", secret), replace, USED).isPresent();
   }
@@ -62,6 +67,21 @@ class RemotesTest {
     assertThatThrownBy(() -> remotes.remove("old", USED))
         .hasMessageContaining("while an import needs it");
     assertThat(remotes.get("old").endpoint()).contains(URL);
+  }
+
+  @Test
+  void aRemoteInUseMovesWithItsGrants() throws Exception {
+    add(URL, "secret", false);
+    remotes.grant("old", new RemoteGrant("AUTH_a", "*"), true);
+    store.then(200, ScriptedStore.BUCKETS, "Server", "MinIO");
+    assertThatThrownBy(() -> add(URL, "secret", Remotes.Replacing.MOVED))
+        .hasMessageContaining("another kind");
+    assertThatThrownBy(() -> add("https://new.test", "secret", true))
+        .hasMessageContaining("--moved");
+
+    assertThat(add("https://new.test", "secret", Remotes.Replacing.MOVED)).isTrue();
+    assertThat(remotes.get("old").endpoint()).contains("https://new.test");
+    assertThat(remotes.get("old").grants()).hasSize(1);
   }
 
   @Test

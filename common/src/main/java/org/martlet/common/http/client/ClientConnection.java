@@ -2,7 +2,9 @@ package org.martlet.common.http.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.EventExecutor;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,8 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
 
   /// "Misdirected Request": the connection leads to the wrong server.
   private static final int MISDIRECTED = 421;
+
+  private static final Duration SILENT_CONSENT = Duration.ofSeconds(1);
 
   private final EndpointPool pool;
   private final HeadParser parser;
@@ -109,7 +113,7 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
     if (next.awaitsConsent()) {
       ctx().write(head);
       flushSoon();
-      inputDeadline().in(next.timeouts().response());
+      inputDeadline().in(pool.client().isToOutside() ? SILENT_CONSENT : next.timeouts().response());
     } else {
       write(next, head);
     }
@@ -419,7 +423,14 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
   private ByteBuf head(ClientCall of) {
     Request request = of.request();
     HeadBuilder head = heads();
-    head.text(request.method()).text(" ").text(request.target()).text(" HTTP/1.1\r\n");
+    Optional<Gateway> gateway = pool.client().gateway();
+    head.text(request.method()).text(" ");
+    if (gateway.isPresent() && pool.endpoint().plain()) {
+      head.text("http://" + request.headers().getOr("Host", pool.endpoint().toString()));
+      head.text(request.target()).text(" HTTP/1.1\r\n" + gateway.get().authorizationField());
+    } else {
+      head.text(request.target()).text(" HTTP/1.1\r\n");
+    }
     if (!request.headers().contains("Host")) {
       head.field("Host", pool.endpoint().toString());
     }
@@ -507,6 +518,11 @@ final class ClientConnection extends Connection implements IncomingBody.Source, 
     ClientCall open = call;
     if (open == null) {
       ctx().close();
+      return;
+    }
+    if (pool.client().isToOutside() && open.awaitsConsent() && !consented && incoming == null) {
+      consented = true;
+      open.consented(new Headers());
       return;
     }
     String what = incoming == null ? "did not answer" : "stalls its answer";

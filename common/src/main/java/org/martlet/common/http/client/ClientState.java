@@ -5,6 +5,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.martlet.common.http.Endpoint;
@@ -20,11 +21,16 @@ final class ClientState {
   private final EventLoops loops;
   private final HttpClientConfig config;
   private final ClientTls tls;
+  private final Optional<Outside> outside;
   private final ConcurrentHashMap<Endpoint, EndpointPool> pools = new ConcurrentHashMap<>();
   private final AtomicInteger connections = new AtomicInteger();
   private volatile boolean closed;
 
-  ClientState(EventLoops loops, HttpClientConfig config, ClientTls tls) {
+  /// See [NettyHttpClient#toOutside].
+  record Outside(Optional<Gateway> gateway) {}
+
+  ClientState(EventLoops loops, HttpClientConfig config, ClientTls tls, Optional<Outside> outside) {
+    this.outside = outside;
     this.loops = loops;
     this.config = config;
     this.tls = tls;
@@ -40,6 +46,14 @@ final class ClientState {
 
   ClientTls tls() {
     return tls;
+  }
+
+  boolean isToOutside() {
+    return outside.isPresent();
+  }
+
+  Optional<Gateway> gateway() {
+    return outside.flatMap(Outside::gateway);
   }
 
   int connectionCount() {

@@ -36,7 +36,14 @@ final class EndpointPool {
   /// With a connection for each of their loops, large machines would use up those of a server.
   static final int FEW_IDLE = 4;
 
+  /// Of a name outside the cluster. They share the time for a connection.
+  private static final int ADDRESSES = 3;
+
   private final Endpoint endpoint;
+
+  /// The server, or the gateway to it.
+  private final Endpoint hop;
+
   private final ClientState client;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<ClientConnection> idle = new ArrayDeque<>();
@@ -48,6 +55,7 @@ final class EndpointPool {
 
   EndpointPool(Endpoint endpoint, ClientState client) {
     this.endpoint = endpoint;
+    this.hop = client.gateway().map(Gateway::address).orElse(endpoint);
     this.client = client;
     this.link = new LinkPlace(this);
   }
@@ -288,9 +296,9 @@ final class EndpointPool {
       call.fail(new HttpFault(HttpFault.Kind.EXHAUSTED, "there are too many connections"));
       return;
     }
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(endpoint.host());
+    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(hop.host());
     if (literal != null) {
-      connect(call, new InetSocketAddress(literal, endpoint.port()));
+      connect(call, List.of(literal), 0);
     } else {
       lookUp(call);
     }
@@ -306,14 +314,14 @@ final class EndpointPool {
     client
         .loops()
         .lookups()
-        .address(endpoint.host(), call.timeouts().connect().dividedBy(4))
-        .whenComplete((address, failure) -> orFail(call, () -> lookedUp(call, address, failure)));
+        .addresses(hop.host(), call.timeouts().connect().dividedBy(4))
+        .whenComplete((found, failure) -> orFail(call, () -> lookedUp(call, found, failure)));
   }
 
   private void lookedUp(
-      ClientCall call, @Nullable InetAddress address, @Nullable Throwable failure) {
-    if (address != null) {
-      connect(call, new InetSocketAddress(address, endpoint.port()));
+      ClientCall call, @Nullable List<InetAddress> found, @Nullable Throwable failure) {
+    if (found != null) {
+      connect(call, found.stream().limit(client.isToOutside() ? ADDRESSES : 1).toList(), 0);
     } else if (failure instanceof UnknownHostException) {
       connectFailed(call, "its name is not known", null);
     } else {
@@ -323,7 +331,7 @@ final class EndpointPool {
 
   private void expireLookup(ClientCall call) {
     HttpFault late =
-        new HttpFault(HttpFault.Kind.CONNECT, "looking up " + endpoint.host() + " takes too long");
+        new HttpFault(HttpFault.Kind.CONNECT, "looking up " + hop.host() + " takes too long");
     client
         .loops()
         .group()
@@ -339,18 +347,18 @@ final class EndpointPool {
 
   /// Always in a task: while the loop handles a batch of events, a new socket could get the
   /// descriptor of one that was just closed, and with it that one's event.
-  private void connect(ClientCall call, InetSocketAddress address) {
+  private void connect(ClientCall call, List<InetAddress> addresses, int index) {
     EventLoop home = call.home();
     EventLoop loop = home == null ? loopsFor(call).next() : home;
     try {
-      loop.execute(() -> orFail(call, () -> connect(call, address, loop)));
+      loop.execute(() -> orFail(call, () -> connect(call, addresses, index, loop)));
     } catch (RejectedExecutionException e) {
       connectFailed(call, "this side is shutting down", e);
     }
   }
 
   /// On the loop: the connection must have its call before it reads what a server says first.
-  private void connect(ClientCall call, InetSocketAddress address, EventLoop loop) {
+  private void connect(ClientCall call, List<InetAddress> addresses, int index, EventLoop loop) {
     ClientConnection connection = new ClientConnection(this);
     try {
       // The kernel of a busy server accepts at once, but the handshake needs its process.
@@ -358,9 +366,9 @@ final class EndpointPool {
           client.tls().handler(client.loops().allocator(), endpoint, call.timeouts().response());
       ChannelFuture connected =
           client
-              .bootstrap(loop, call.timeouts().connect())
-              .handler(tls.isEmpty() ? connection : both(tls.get(), connection))
-              .connect(address);
+              .bootstrap(loop, call.timeouts().connect().dividedBy(addresses.size()))
+              .handler(tls.isEmpty() ? connection : secured(call, tls.get(), connection))
+              .connect(new InetSocketAddress(addresses.get(index), hop.port()));
       connected.addListener(
           done -> {
             if (done.isSuccess() && tls.isPresent()) {
@@ -368,6 +376,8 @@ final class EndpointPool {
                   .handshakeFuture()
                   .addListener(
                       agreed -> orFail(call, () -> agreed(call, connection, agreed.cause())));
+            } else if (!done.isSuccess() && index + 1 < addresses.size()) {
+              connect(call, addresses, index + 1);
             } else {
               orFail(call, () -> connected(call, connection, done.cause()));
             }
@@ -386,6 +396,19 @@ final class EndpointPool {
       call.fail(new HttpFault(HttpFault.Kind.ABORTED, "a request could not be begun: " + e, e));
       FatalErrors.passOn(e);
     }
+  }
+
+  private ChannelHandler secured(ClientCall call, SslHandler tls, ClientConnection connection) {
+    Optional<Gateway> gateway = client.gateway();
+    if (gateway.isEmpty()) {
+      return both(tls, connection);
+    }
+    return new Tunnel(
+        gateway.get(),
+        endpoint,
+        call.timeouts().response(),
+        both(tls, connection),
+        why -> connectFailed(call, why, null));
   }
 
   private static ChannelHandler both(SslHandler tls, ClientConnection connection) {
@@ -432,7 +455,12 @@ final class EndpointPool {
   }
 
   private void connectFailed(ClientCall call, String why, @Nullable Throwable cause) {
-    String message = "cannot connect to " + endpoint + ": " + why;
+    String message =
+        "cannot connect to "
+            + (hop.equals(endpoint) ? "" : "the proxy " + hop + " for ")
+            + endpoint
+            + ": "
+            + why;
     try {
       placeFreed();
     } finally {

@@ -33,11 +33,23 @@ public final class NettyHttpClient implements HttpClient {
 
   public NettyHttpClient(
       EventLoops loops, HttpClientConfig config, ClientTls tls, MeterRegistry meters) {
-    this.state = new ClientState(loops, config, tls);
+    this.state = new ClientState(loops, config, tls, Optional.empty());
     Gauge.builder("martlet.http.client.connections", state, ClientState::connectionCount)
         .description("connections to other servers, busy and idle")
         .strongReference(true)
         .register(meters);
+  }
+
+  private NettyHttpClient(ClientState state) {
+    this.state = state;
+  }
+
+  /// For servers outside the cluster. It tries several addresses of a name, and takes a second of
+  /// silence for consent (RFC 9110, 10.1.1).
+  public static NettyHttpClient toOutside(
+      EventLoops loops, HttpClientConfig config, ClientTls tls, Optional<Gateway> gateway) {
+    return new NettyHttpClient(
+        new ClientState(loops, config, tls, Optional.of(new ClientState.Outside(gateway))));
   }
 
   @Override

@@ -49,9 +49,19 @@ public final class EventLoops implements AutoCloseable {
   private final ThreadLocal<@Nullable Thread> origin =
       new InheritableThreadLocal<@Nullable Thread>();
 
-  private final NameLookups lookups = new NameLookups(InetAddress::getByName);
+  private final NameLookups lookups;
 
   private EventLoops(int threads, boolean epoll, NetworkBuffers buffers, HeadBudget heads) {
+    this(threads, epoll, buffers, heads, name -> List.of(InetAddress.getAllByName(name)));
+  }
+
+  EventLoops(
+      int threads,
+      boolean epoll,
+      NetworkBuffers buffers,
+      HeadBudget heads,
+      NameLookups.Resolver resolver) {
+    this.lookups = new NameLookups(resolver);
     IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     ThreadFactory named = new DefaultThreadFactory("http", true);
     ThreadFactory origins = loop -> named.newThread(() -> runAsOrigin(loop));

@@ -6,6 +6,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,21 +22,22 @@ import org.martlet.common.runtime.FatalErrors;
 /// the same name share one lookup, and that name occupies one thread only. It may also lose the
 /// question about a healthy machine, so a caller that cannot wait gets the name's last address.
 ///
-/// - Bounds: [#THREADS] names at a time, [#MAX_WAITING] more in a queue, [#MAX_KNOWN] addresses.
+/// - Bounds: [#THREADS] names at a time, [#MAX_WAITING] more in a queue, [#MAX_KNOWN] known ones.
 /// - Threads: any.
 public final class NameLookups implements AutoCloseable {
   private static final int THREADS = 64;
   private static final int MAX_WAITING = 1024;
   private static final int MAX_KNOWN = 10_000;
 
-  /// Blocks until it knows the address of a name.
+  /// Blocks until it knows the addresses of a name.
   interface Resolver {
-    InetAddress resolve(String name) throws UnknownHostException;
+    List<InetAddress> resolve(String name) throws UnknownHostException;
   }
 
   private final Resolver resolver;
-  private final Map<String, CompletableFuture<InetAddress>> running = new ConcurrentHashMap<>();
-  private final Cache<String, InetAddress> known =
+  private final Map<String, CompletableFuture<List<InetAddress>>> running =
+      new ConcurrentHashMap<>();
+  private final Cache<String, List<InetAddress>> known =
       CacheBuilder.newBuilder().maximumSize(MAX_KNOWN).build();
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
@@ -55,12 +57,12 @@ public final class NameLookups implements AutoCloseable {
   ///
   /// @param patience after this time, the last address will do, if there is one. If another server
   ///     has it by now, that one refuses requests for this name
-  public CompletableFuture<InetAddress> address(String name, Duration patience) {
-    InetAddress last = known.getIfPresent(name);
+  public CompletableFuture<List<InetAddress>> addresses(String name, Duration patience) {
+    List<InetAddress> last = known.getIfPresent(name);
     if (last == null) {
       return lookUp(name);
     }
-    CompletableFuture<InetAddress> own = new CompletableFuture<>();
+    CompletableFuture<List<InetAddress>> own = new CompletableFuture<>();
     answer(own, name, running.containsKey(name));
     return own.completeOnTimeout(last, patience.toNanos(), TimeUnit.NANOSECONDS);
   }
@@ -68,7 +70,8 @@ public final class NameLookups implements AutoCloseable {
   /// @param joinsEarlier whether the lookup began before the call. Its failure then proves nothing:
   ///     the machine may be back by now
   @SuppressWarnings("FutureReturnValueIgnored") // a failure is passed on
-  private void answer(CompletableFuture<InetAddress> caller, String name, boolean joinsEarlier) {
+  private void answer(
+      CompletableFuture<List<InetAddress>> caller, String name, boolean joinsEarlier) {
     lookUp(name)
         .whenComplete(
             (found, failure) -> {
@@ -82,9 +85,9 @@ public final class NameLookups implements AutoCloseable {
             });
   }
 
-  private CompletableFuture<InetAddress> lookUp(String name) {
-    CompletableFuture<InetAddress> lookup = new CompletableFuture<>();
-    CompletableFuture<InetAddress> earlier = running.putIfAbsent(name, lookup);
+  private CompletableFuture<List<InetAddress>> lookUp(String name) {
+    CompletableFuture<List<InetAddress>> lookup = new CompletableFuture<>();
+    CompletableFuture<List<InetAddress>> earlier = running.putIfAbsent(name, lookup);
     if (earlier != null) {
       return earlier;
     }
@@ -98,8 +101,8 @@ public final class NameLookups implements AutoCloseable {
   }
 
   /// A caller that learns the result and asks again gets a new lookup.
-  private void resolve(String name, CompletableFuture<InetAddress> lookup) {
-    InetAddress address;
+  private void resolve(String name, CompletableFuture<List<InetAddress>> lookup) {
+    List<InetAddress> address;
     try {
       address = resolver.resolve(name);
     } catch (UnknownHostException | RuntimeException | Error e) {

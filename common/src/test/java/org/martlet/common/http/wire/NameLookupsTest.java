@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.runtime.Waiting;
 
 class NameLookupsTest {
-  private static final InetAddress FOUND = InetAddress.getLoopbackAddress();
+  private static final List<InetAddress> FOUND = List.of(InetAddress.getLoopbackAddress());
   private static final Duration FOREVER = Duration.ofDays(1);
 
   private final CompletableFuture<Void> nameServerGivesUp = new CompletableFuture<>();
@@ -24,7 +24,7 @@ class NameLookupsTest {
   private final List<String> lost = new CopyOnWriteArrayList<>();
   @AutoClose private final NameLookups lookups = new NameLookups(this::resolve);
 
-  private InetAddress resolve(String name) throws UnknownHostException {
+  private List<InetAddress> resolve(String name) throws UnknownHostException {
     boolean isUnknown = name.startsWith("gone") || lost.contains(name);
     asked.add(name);
     if (isUnknown) {
@@ -36,13 +36,13 @@ class NameLookupsTest {
 
   @Test
   void namesThatGetNoAnswerDelayNoOtherName() {
-    List<CompletableFuture<InetAddress>> waiting =
-        IntStream.range(0, 300).mapToObj(i -> lookups.address("gone" + i % 3, FOREVER)).toList();
+    List<CompletableFuture<List<InetAddress>>> waiting =
+        IntStream.range(0, 300).mapToObj(i -> lookups.addresses("gone" + i % 3, FOREVER)).toList();
 
-    assertThat(lookups.address("node1", FOREVER).join()).isEqualTo(FOUND);
+    assertThat(lookups.addresses("node1", FOREVER).join()).isEqualTo(FOUND);
 
     nameServerGivesUp.complete(null);
-    for (CompletableFuture<InetAddress> lookup : waiting) {
+    for (CompletableFuture<List<InetAddress>> lookup : waiting) {
       assertThatThrownBy(lookup::join).hasCauseInstanceOf(UnknownHostException.class);
     }
     assertThat(asked).containsExactlyInAnyOrder("gone0", "gone1", "gone2", "node1");
@@ -50,11 +50,11 @@ class NameLookupsTest {
 
   @Test
   void aCallerThatCannotWaitGetsTheLastAddress() {
-    assertThat(lookups.address("node1", Duration.ZERO).join()).isEqualTo(FOUND);
+    assertThat(lookups.addresses("node1", Duration.ZERO).join()).isEqualTo(FOUND);
     lost.add("node1");
-    CompletableFuture<InetAddress> patient = lookups.address("node1", FOREVER);
+    CompletableFuture<List<InetAddress>> patient = lookups.addresses("node1", FOREVER);
 
-    assertThat(lookups.address("node1", Duration.ZERO).join()).isEqualTo(FOUND);
+    assertThat(lookups.addresses("node1", Duration.ZERO).join()).isEqualTo(FOUND);
 
     nameServerGivesUp.complete(null);
     assertThat(patient.handle((found, failure) -> failure).join())
@@ -63,13 +63,13 @@ class NameLookupsTest {
 
   @Test
   void theFailureOfAnEarlierLookupHidesNoMachineThatIsBack() {
-    lookups.address("node1", FOREVER).join();
+    lookups.addresses("node1", FOREVER).join();
     lost.add("node1");
-    lookups.address("node1", Duration.ZERO).join();
+    lookups.addresses("node1", Duration.ZERO).join();
     Waiting.await("the second question", Duration.ofSeconds(20), () -> asked.size() == 2);
     lost.clear();
 
-    CompletableFuture<InetAddress> later = lookups.address("node1", FOREVER);
+    CompletableFuture<List<InetAddress>> later = lookups.addresses("node1", FOREVER);
     nameServerGivesUp.complete(null);
 
     assertThat(later.join()).isEqualTo(FOUND);
@@ -79,8 +79,8 @@ class NameLookupsTest {
   void everyCallAsksAgain() {
     nameServerGivesUp.complete(null);
     for (int i = 0; i < 2; i++) {
-      assertThat(lookups.address("node1", FOREVER).join()).isEqualTo(FOUND);
-      assertThatThrownBy(lookups.address("gone", FOREVER)::join)
+      assertThat(lookups.addresses("node1", FOREVER).join()).isEqualTo(FOUND);
+      assertThatThrownBy(lookups.addresses("gone", FOREVER)::join)
           .hasCauseInstanceOf(UnknownHostException.class);
     }
     assertThat(asked).containsExactly("node1", "gone", "node1", "gone");
@@ -89,7 +89,7 @@ class NameLookupsTest {
   @Test
   void aLookupAfterTheEndFails() {
     lookups.close();
-    assertThatThrownBy(lookups.address("node1", FOREVER)::join)
+    assertThatThrownBy(lookups.addresses("node1", FOREVER)::join)
         .hasCauseInstanceOf(RejectedExecutionException.class);
   }
 }
