@@ -269,6 +269,19 @@ class ToS3IT {
   }
 
   @Test
+  void foldersArriveAndNoNameIsTakenForAnother() {
+    versioned("folders", false, here, there);
+    List.of("/n", "f/", "f/file", "n")
+        .forEach(name -> put("folders", name, name.replace("f/", "")));
+    replicate("folders", "minio");
+
+    List.of("f/", "f/file", "n").forEach(name -> awaitStatus("folders", name, "COMPLETED"));
+    awaitStatus("folders", "/n", "FAILED");
+    assertThat(there.listObjectVersions(r -> r.bucket("folders").prefix("n")).versions())
+        .hasSize(1);
+  }
+
+  @Test
   void aDestinationThatDoesNotFitIsRefused() {
     versioned("unfit", true, here);
     assertThatThrownBy(() -> replicate("unfit", "minio")).hasMessageContaining("Status Code: 400");
@@ -288,7 +301,13 @@ class ToS3IT {
     versioned("flat", false, here);
     put("flat", "a", "one");
     put("flat", "a", "two");
+    put("flat", "x".repeat(801), "too long");
+    here.putObject(
+        r -> r.bucket("flat").key("sealed").serverSideEncryption("AES256"),
+        RequestBody.fromString("secret"));
     replicate("flat", "garage");
+    List.of("x".repeat(801), "sealed").forEach(name -> awaitStatus("flat", name, "FAILED"));
+    awaitText(garage, "flat", "sealed", "deleted");
     awaitText(garage, "flat", "a", "two");
     String marker = here.deleteObject(r -> r.bucket("flat").key("a")).versionId();
     awaitText(garage, "flat", "a", "deleted");

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.Md5;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.RemoteKind;
@@ -29,6 +30,8 @@ import org.martlet.remote.wire.Reply;
 ///
 /// @param owner the account that must own it; may be empty
 public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String owner) {
+  public static final String ENCRYPTION = "x-amz-server-side-encryption";
+
   private static final Set<Integer> OF_OBJECT = Set.of(400, 409, 413, 414, 431, 501);
 
   /// These come with such a status, but do not depend on the object.
@@ -39,18 +42,20 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
   public enum Versions {
     KEPT,
     DISABLED,
-    /// The store has no versioning.
+    /// The store has no versioning, or not S3's.
     UNSUPPORTED
   }
 
   public Versions versions() throws SourceFault {
     Reply setting = ask(Query.flag("versioning"));
+    Reply listing = ask(Query.flag("versions").and("max-keys", "1"));
+    if (S3Listings.listsObjects(listing)) {
+      return Versions.UNSUPPORTED;
+    }
     if (setting.isSuccess() && isEnabled(setting, "VersioningConfiguration", "Status")) {
       return Versions.KEPT;
     }
-    return ask(Query.flag("versions").and("max-keys", "1")).isSuccess()
-        ? Versions.DISABLED
-        : Versions.UNSUPPORTED;
+    return listing.isSuccess() ? Versions.DISABLED : Versions.UNSUPPORTED;
   }
 
   public boolean hasObjectLock() throws SourceFault {
@@ -84,16 +89,88 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
     return idIn(stream(name, Query.NONE, attributes, md5, body));
   }
 
+  /// What the store makes of an upload.
+  ///
+  /// @param name under which it would store it
+  public record Trial(String name, boolean isEncrypted) {}
+
+  /// Uploads a part of one byte, and aborts the upload, so no client sees anything.
+  @CanIgnoreReturnValue
+  public Trial trial(String name, Headers attributes) throws SourceFault {
+    Reply begun = begun(name, attributes);
+    String upload = fieldOf(begun, "UploadId");
+    byte[] part = {0};
+    try {
+      Reply sent =
+          stream(
+              name,
+              ofUpload(upload).and("partNumber", "1"),
+              new Headers(),
+              Md5.hex(part),
+              Body.of(part));
+      return new Trial(
+          fieldOf(begun, "Key"),
+          begun.header(ENCRYPTION).or(() -> sent.header(ENCRYPTION)).isPresent());
+    } finally {
+      // A key that may not abort leaves it to a lifecycle rule.
+      writes.send("DELETE", bucket, name, ofUpload(upload), owned(new Headers()), new byte[0]);
+    }
+  }
+
+  /// Returns unless the store would take this name for another, as MinIO and Garage take `/a` for
+  /// `a`. It asks only about names that are no clean paths.
+  public void mustTellApart(String name) throws SourceFault {
+    boolean isUnclean = S3Source.UNCLEAN.matcher("/" + name).find();
+    if (kind == RemoteKind.SEAWEEDFS && (isUnclean || name.endsWith("/"))) {
+      throw new ObjectRefusal(
+          "SeaweedFS would take this name for a directory, or for another name.");
+    }
+    if (isUnclean) {
+      String stored = trial(name, new Headers()).name();
+      if (!stored.equals(name) && !PercentCoding.decodeLeniently(stored).equals(name)) {
+        throw new ObjectRefusal("The destination would take this name for another one.");
+      }
+    }
+  }
+
+  /// Returns if the store encrypts what has these headers. Some ignore them.
+  public void mustEncrypt(String name, Headers attributes) throws SourceFault {
+    if (!knows(ENCRYPTION) && !trial(name, attributes).isEncrypted()) {
+      throw new ObjectRefusal("It is encrypted, and the destination would store it in the clear.");
+    }
+    learn(ENCRYPTION);
+  }
+
+  public void mustLock() throws SourceFault {
+    if (!knows("locks") && !hasObjectLock()) {
+      throw new ObjectRefusal("It is locked, and the destination bucket has no Object Lock.");
+    }
+    learn("locks");
+  }
+
+  /// Whether this has been learned about the bucket in the last minutes.
+  public boolean knows(String fact) {
+    return writes.facts.getIfPresent(bucket + "/" + fact) != null;
+  }
+
+  public void learn(String fact) {
+    writes.facts.asMap().putIfAbsent(bucket + "/" + fact, true);
+  }
+
   /// @return the id of a new multipart upload
   public String begin(String name, Headers attributes) throws SourceFault {
+    return fieldOf(begun(name, attributes), "UploadId");
+  }
+
+  private Reply begun(String name, Headers attributes) throws SourceFault {
     return taken(
-            writes.send(
-                "POST", bucket, exact(name), Query.flag("uploads"), owned(attributes), new byte[0]))
-        .parse(
-            reply ->
-                Element.document(reply.content())
-                    .one("InitiateMultipartUploadResult")
-                    .required("UploadId"));
+        writes.send("POST", bucket, name, Query.flag("uploads"), owned(attributes), new byte[0]));
+  }
+
+  private static String fieldOf(Reply begun, String field) throws SourceFault {
+    return begun.parse(
+        reply ->
+            Element.document(reply.content()).one("InitiateMultipartUploadResult").required(field));
   }
 
   /// @return its ETag there
@@ -118,7 +195,9 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
     Reply reply =
         taken(
             document("POST", name, ofUpload(upload), "CompleteMultipartUpload", parts.toString()));
-    // A late failure has the status 200, too.
+    if (Element.isRoot("Error", reply.content())) {
+      throw reply.fault(SourceFault.Kind.UNAVAILABLE, ErrorReply.of(reply).code());
+    }
     reply.parse(sent -> Element.document(sent.content()).one("CompleteMultipartUploadResult"));
     return idIn(reply);
   }
@@ -162,13 +241,13 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
   }
 
   private void delete(String name, Query query) throws SourceFault {
-    taken(writes.send("DELETE", bucket, exact(name), query, owned(new Headers()), new byte[0]));
+    taken(writes.send("DELETE", bucket, name, query, owned(new Headers()), new byte[0]));
   }
 
   private Reply stream(String name, Query query, Headers headers, String md5, Body body)
       throws SourceFault {
     try (body) {
-      return taken(writes.put(bucket, exact(name), query, digested(headers, md5), body));
+      return taken(writes.put(bucket, name, query, digested(headers, md5), body));
     }
   }
 
@@ -180,15 +259,6 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
             .getBytes(UTF_8);
     return writes.send(
         method, bucket, name, query, digested(new Headers(), Md5.hex(content)), content);
-  }
-
-  private String exact(String name) {
-    if (kind == RemoteKind.SEAWEEDFS
-        && (name.endsWith("/") || S3Source.UNCLEAN.matcher("/" + name).find())) {
-      throw new ObjectRefusal(
-          "SeaweedFS would take this name for a directory, or for another name.");
-    }
-    return name;
   }
 
   @CanIgnoreReturnValue

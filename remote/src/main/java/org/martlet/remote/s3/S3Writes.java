@@ -1,5 +1,9 @@
 package org.martlet.remote.s3;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,6 +22,10 @@ import org.martlet.remote.wire.Reply;
 /// - Errors: as [DestinationHttp].
 /// - Threads: any; blocks.
 public final class S3Writes {
+  /// See [S3Bucket#knows].
+  final Cache<String, Boolean> facts =
+      CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
+
   private final DestinationHttp http;
   private final S3Places places;
 
@@ -27,6 +35,7 @@ public final class S3Writes {
   }
 
   /// Sends a document, or nothing. The signature covers it.
+  @CanIgnoreReturnValue
   public Reply send(
       String method, String bucket, String name, Query query, Headers headers, byte[] content)
       throws SourceFault {

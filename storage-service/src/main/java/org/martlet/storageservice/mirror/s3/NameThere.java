@@ -3,6 +3,7 @@ package org.martlet.storageservice.mirror.s3;
 import java.util.Optional;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
+import org.martlet.storageservice.likeness.Likeness;
 
 /// One name at the destination. A change that has failed may still have happened.
 ///
@@ -19,11 +20,16 @@ interface NameThere {
   /// @return the id of the copy, which is now the current version
   String upload(Outgoing version) throws SourceFault, InterruptedException;
 
-  /// Whether a copy has other tags, or weaker locks. Stores without versioning tend to have
-  /// neither, and are not asked.
+  /// Whether a copy has other tags, or less protection.
   boolean isBehind(SourceVersion copy, Outgoing version) throws SourceFault;
 
   void catchUp(SourceVersion copy, Outgoing version) throws SourceFault;
+
+  /// Asks for all that a client gets of a copy.
+  Likeness likeness(SourceVersion copy) throws SourceFault;
+
+  /// Whether listings show the current object.
+  boolean isListed() throws SourceFault;
 
   void hide() throws SourceFault;
 }

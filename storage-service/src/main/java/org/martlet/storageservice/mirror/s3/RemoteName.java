@@ -11,6 +11,8 @@ import org.martlet.remote.SourceVersion;
 import org.martlet.remote.VersionMarker;
 import org.martlet.remote.s3.ObjectRefusal;
 import org.martlet.remote.s3.S3Bucket;
+import org.martlet.storageservice.likeness.Aspect;
+import org.martlet.storageservice.likeness.Likeness;
 import org.martlet.storageservice.object.Retention;
 
 /// A name in a remote's bucket.
@@ -64,8 +66,18 @@ record RemoteName(
 
   @Override
   public String upload(Outgoing version) throws SourceFault, InterruptedException {
+    if (version.isEncrypted()) {
+      bucket.mustEncrypt(name, version.storage());
+    }
+    if (version.isLocked()) {
+      bucket.mustLock();
+    }
     String id = new S3Upload(bucket, name, version, from.slices(version)).run();
-    if (keepsVersions && id.equals(ListedVersion.NULL)) {
+    // MinIO and RustFS keep no versions of folders, nor below prefixes that a bucket excludes.
+    if (keepsVersions
+        && id.equals(ListedVersion.NULL)
+        && !name.endsWith("/")
+        && bucket.versions() != S3Bucket.Versions.KEPT) {
       throw new SourceFault(
           SourceFault.Kind.REFUSED,
           "the bucket " + bucket.bucket() + " no longer keeps versions; enable its versioning");
@@ -75,14 +87,26 @@ record RemoteName(
 
   @Override
   public boolean isBehind(SourceVersion copy, Outgoing version) throws SourceFault {
-    return keepsVersions
-        && (lacksHold(copy, version)
-            || stricter(copy, version).isPresent()
-            || !source.tags(copy).equals(version.tags()));
+    return lacksProtection(copy, version) || hasOtherTags(copy, version);
+  }
+
+  private boolean lacksProtection(SourceVersion copy, Outgoing version) {
+    return lacksHold(copy, version)
+        || stricter(copy, version).isPresent()
+        || (version.isEncrypted() && ((SourceVersion.S3) copy.details()).encryption().isEmpty());
+  }
+
+  /// A store without versioning tends to have no tags, and is asked only if there should be some.
+  private boolean hasOtherTags(SourceVersion copy, Outgoing version) throws SourceFault {
+    return (keepsVersions || !version.tags().isEmpty())
+        && !source.tags(copy).equals(version.tags());
   }
 
   @Override
   public void catchUp(SourceVersion copy, Outgoing version) throws SourceFault {
+    if (!keepsVersions) {
+      throw lacking(copy, version);
+    }
     if (lacksHold(copy, version)) {
       bucket.hold(copy);
     }
@@ -90,9 +114,60 @@ record RemoteName(
     if (retention.isPresent()) {
       bucket.retain(copy, retention.get().mode(), Instant.ofEpochSecond(retention.get().until()));
     }
-    if (!source.tags(copy).equals(version.tags())) {
+    if (hasOtherTags(copy, version)) {
       bucket.setTags(copy, version.tags());
     }
+    // A store may agree to what it ignores.
+    SourceVersion now = look(Optional.of(copy.id())).orElseThrow(S3Delivery::changed);
+    if (isBehind(now, version)) {
+      throw lacking(now, version);
+    }
+  }
+
+  private ObjectRefusal lacking(SourceVersion copy, Outgoing version) {
+    return new ObjectRefusal(
+        "Its bytes have arrived, but the destination does not show its "
+            + (lacksProtection(copy, version) ? "encryption, retention or legal hold." : "tags."));
+  }
+
+  /// What the key may not read stays unknown.
+  @Override
+  public Likeness likeness(SourceVersion copy) throws SourceFault {
+    Likeness shown =
+        Likeness.of(copy)
+            .withoutHeader(StoredName.USERS + Outgoing.STAMP)
+            .at(from.records().caller().at());
+    Likeness known = shown.notKnowing(Aspect.RETENTION, Aspect.LEGAL_HOLD);
+    known =
+        orElse(
+            known,
+            before -> {
+              source.mustShowLocks(copy);
+              return shown;
+            });
+    known = orElse(known, before -> before.withTags(source.tags(copy)));
+    return orElse(known, before -> before.withAcl(source.acl(copy)));
+  }
+
+  private interface Question {
+    Likeness addTo(Likeness known) throws SourceFault;
+  }
+
+  private static Likeness orElse(Likeness known, Question question) throws SourceFault {
+    try {
+      return question.addTo(known);
+    } catch (SourceFault fault) {
+      if (fault.kind() == SourceFault.Kind.UNAVAILABLE) {
+        throw fault;
+      }
+      return known;
+    }
+  }
+
+  @Override
+  public boolean isListed() throws SourceFault {
+    return source.objects(bucket.bucket(), name, "", "", 1).objects().stream()
+        .anyMatch(listed -> listed.name().equals(name));
   }
 
   private static boolean lacksHold(SourceVersion copy, Outgoing version) {

@@ -1,11 +1,13 @@
 package org.martlet.storageservice.mirror.s3;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.ReplicationStatus;
 import org.martlet.common.mirror.SentNote;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.remote.ListedVersion;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
 import org.martlet.remote.s3.ObjectRefusal;
@@ -17,16 +19,18 @@ import org.martlet.storageservice.mirror.Subject;
 /// Sends or compares one subject. It looks for a copy before it uploads one. After its last write,
 /// it checks which version is current at the destination, so senders need no order.
 ///
-/// - Cost: a new version takes a listing, a PUT and a HEAD.
+/// - Cost: a new version takes a listing, a PUT and a HEAD. Tags or protection take a few more.
 /// - Threads: one; blocks.
 final class S3Delivery {
   private static final int ROUNDS = 4;
+  private static final String ONLY_ONE = "The destination keeps only one version of this name.";
 
   private final Subject subject;
   private final NameHere here;
   private final NameThere there;
   private final ObjectHead head;
   private Sent sent = Sent.NOTHING;
+  private Optional<String> refusal = Optional.empty();
 
   S3Delivery(Subject subject, NameHere here, NameThere there) throws InterruptedException {
     this.subject = subject;
@@ -37,24 +41,41 @@ final class S3Delivery {
 
   Sent send() throws SourceFault, InterruptedException {
     Optional<MirrorRule> rule = rule();
-    Optional<String> refusal = Optional.empty();
     try {
       if (rule.isPresent() && (subject.isQueued() || !isCompleted(head))) {
         bring(rule.get());
       }
     } catch (ObjectRefusal refused) {
-      refusal = Optional.ofNullable(refused.getMessage());
+      refuse(refused);
+    }
+    try {
+      settle();
+    } catch (ObjectRefusal refused) {
+      keep(refused);
+    }
+    return refusal.map(Sent::refused).orElse(sent);
+  }
+
+  /// Whether the subject is a version that should travel.
+  boolean hasBody() {
+    return rule().isPresent();
+  }
+
+  /// Gives the subject up until the next walk.
+  @CanIgnoreReturnValue
+  Sent refuse(ObjectRefusal refused) throws InterruptedException {
+    keep(refused);
+    if (hasBody()) {
       note(
           head,
           hasArrived(head) ? SentNote.Result.PARTLY : SentNote.Result.FAILED,
           notedId(head).orElse(""));
     }
-    try {
-      settle();
-    } catch (ObjectRefusal refused) {
-      refusal = refusal.or(() -> Optional.ofNullable(refused.getMessage()));
-    }
-    return refusal.map(Sent::refused).orElse(sent);
+    return Sent.refused(refusal.orElseThrow());
+  }
+
+  private void keep(ObjectRefusal refused) {
+    refusal = refusal.or(() -> Optional.of(String.valueOf(refused.getMessage())));
   }
 
   private Optional<MirrorRule> rule() {
@@ -71,12 +92,13 @@ final class S3Delivery {
     Outgoing version = here.describe(head, rule);
     Optional<SourceVersion> copy = copyOf(version);
     if (copy.filter(version::isIn).isPresent()) {
-      adopt(version, copy.get());
+      note(head, adopt(version, copy.get()), copy.get().id());
     } else if (copy.isEmpty() && notedId(head).isPresent()) {
       // The destination has removed it.
       note(head, SentNote.Result.SENT, notedId(head).orElseThrow());
     } else {
-      note(head, SentNote.Result.SENT, upload(version));
+      String id = upload(version);
+      note(head, confirm(version, id), id);
     }
   }
 
@@ -98,13 +120,30 @@ final class S3Delivery {
     return id;
   }
 
-  private void adopt(Outgoing version, SourceVersion copy)
-      throws SourceFault, InterruptedException {
-    if (there.isBehind(copy, version)) {
-      there.catchUp(copy, version);
-      sent = Sent.changed(sent.bytes());
+  /// A store may take an upload, and drop its tags or its protection.
+  private SentNote.Result confirm(Outgoing version, String id) throws SourceFault {
+    if (version.tags().isEmpty() && !version.isLocked() && !version.isEncrypted()) {
+      return SentNote.Result.SENT;
     }
-    note(head, SentNote.Result.SENT, copy.id());
+    return adopt(
+        version,
+        there
+            .look(Optional.of(id).filter(any -> there.keepsVersions()))
+            .filter(version::isIn)
+            .orElseThrow(S3Delivery::changed));
+  }
+
+  private SentNote.Result adopt(Outgoing version, SourceVersion copy) throws SourceFault {
+    try {
+      if (there.isBehind(copy, version)) {
+        there.catchUp(copy, version);
+        sent = Sent.changed(sent.bytes());
+      }
+      return SentNote.Result.SENT;
+    } catch (ObjectRefusal refused) {
+      keep(refused);
+      return SentNote.Result.PARTLY;
+    }
   }
 
   private void settle() throws SourceFault, InterruptedException {
@@ -148,7 +187,7 @@ final class S3Delivery {
       // Only a version's own subject changes a copy, since only that one would repeat it.
 
       if (!there.isBehind(shown.get(), version)) {
-        noteIfUnchanged(of, shown.get().id());
+        noteIfUnchanged(of, SentNote.Result.SENT, shown.get().id());
         return false;
       }
     }
@@ -156,15 +195,17 @@ final class S3Delivery {
         || isStillToCome(of, version)) {
       return false;
     }
-    noteIfUnchanged(of, upload(version));
+    String id = upload(version);
+    noteIfUnchanged(of, confirm(version, id), id);
     return true;
   }
 
-  private void noteIfUnchanged(ObjectHead of, String id) throws InterruptedException {
+  private void noteIfUnchanged(ObjectHead of, SentNote.Result result, String id)
+      throws InterruptedException {
     if (!SentNote.stateOf(here.look(Optional.of(of.version()))).equals(SentNote.stateOf(of))) {
       throw changed();
     }
-    note(of, SentNote.Result.SENT, id);
+    note(of, result, id);
   }
 
   /// A version that is not current here replaces no newer one.
@@ -201,48 +242,65 @@ final class S3Delivery {
       return subject.version().isEmpty() ? compareCurrent() : compareVersion();
     } catch (ObjectRefusal unreadable) {
       return subject.version().isEmpty()
-          ? Compared.EQUAL
+          ? leftOut("The current object was not compared. " + unreadable.getMessage())
           : new Compared(Compared.Kind.MISSING, String.valueOf(unreadable.getMessage()));
     }
   }
 
   private Compared compareVersion() throws SourceFault, InterruptedException {
     Optional<MirrorRule> rule = rule();
-    if (rule.isEmpty() || hasNoPlace()) {
-      return Compared.EQUAL;
+    if (rule.isEmpty()) {
+      return head.isLive() ? leftOut("No rule covers it.") : Compared.EQUAL;
+    }
+    if (hasNoPlace()) {
+      return leftOut(ONLY_ONE);
     }
     Outgoing version = here.describe(head, rule.get());
     Optional<SourceVersion> copy = copyOf(version);
+    if (copy.filter(version::isIn).isEmpty()
+        && notedId(head).equals(Optional.of(ListedVersion.NULL))
+        && !here.look(Optional.empty()).version().equals(head.version())) {
+      return leftOut(ONLY_ONE);
+    }
     if (copy.isEmpty()) {
       return new Compared(
           Compared.Kind.MISSING,
           hasArrived(head) ? "The destination has had it. A resync sends it again." : "");
     }
-    return version.isIn(copy.get()) && !there.isBehind(copy.get(), version)
-        ? Compared.EQUAL
+    return version.isIn(copy.get())
+        ? version.against(copy.get(), there.likeness(copy.get()))
         : new Compared(Compared.Kind.DIFFERENT, "A change has not arrived.");
   }
 
   private Compared compareCurrent() throws SourceFault, InterruptedException {
     Showing wanted = Showing.of(subject, head, here);
+    Optional<SourceVersion> shown = there.look(Optional.empty());
     if (wanted instanceof Showing.Deletion deletion) {
-      return there
-          .look(Optional.empty())
-          .map(shown -> other(shown, deletion.since()))
-          .orElse(Compared.EQUAL);
+      return shown.map(copy -> other(copy, deletion.since())).orElse(Compared.EQUAL);
     }
-    if (wanted instanceof Showing.Version version && hasArrived(version.head())) {
+    if (wanted instanceof Showing.Version version) {
       Outgoing own = here.describe(version.head(), version.rule());
-      return there
-          .look(Optional.empty())
-          .map(
-              shown ->
-                  own.isIn(shown) || (!version.isCurrent() && stays(shown, version))
-                      ? Compared.EQUAL
-                      : other(shown, version.since()))
-          .orElse(new Compared(Compared.Kind.DIFFERENT, "It is deleted at the destination."));
+      boolean isShown = shown.filter(own::isIn).isPresent();
+      if (isShown && !there.isListed()) {
+        return new Compared(
+            Compared.Kind.DIFFERENT, "The destination serves it, but does not list it.");
+      }
+      // A version without a copy is named as missing.
+      if (!isShown
+          && shown.filter(copy -> !version.isCurrent() && stays(copy, version)).isEmpty()
+          && (hasArrived(version.head()) || there.search(own).isPresent())) {
+        return shown
+            .map(copy -> other(copy, version.since()))
+            .orElse(new Compared(Compared.Kind.DIFFERENT, "It is deleted at the destination."));
+      }
     }
-    return Compared.EQUAL;
+    return shown.isPresent() && !here.look(Optional.empty()).isLive()
+        ? leftOut("It is deleted here, and the rules do not send that.")
+        : Compared.EQUAL;
+  }
+
+  private static Compared leftOut(String why) {
+    return new Compared(Compared.Kind.LEFT_OUT, why);
   }
 
   private static Compared other(SourceVersion shown, Timestamp since) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 import org.martlet.common.http.BlockingBody;
+import org.martlet.common.http.Headers;
 import org.martlet.common.runtime.Failures;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.s3.ObjectRefusal;
@@ -24,13 +25,43 @@ record S3Upload(S3Bucket bucket, String name, Outgoing version, List<StoredName.
   /// For each part. One broken connection must not cost those that have arrived.
   private static final int ATTEMPTS = 3;
 
+  /// The bytes also go where their tags are refused, as at Backblaze's B2.
+  ///
   /// @return the id of the copy
   String run() throws SourceFault, InterruptedException {
-    if (slices.size() == 1 && !version.etag().contains("-")) {
-      return bucket.put(
-          name, version.headers(), md5(slices.getFirst()), slices.getFirst().body().open());
+    try {
+      return with(version.headers());
+    } catch (ObjectRefusal refused) {
+      if (version.tags().isEmpty()) {
+        throw refused;
+      }
+      return with(version.headers().remove("x-amz-tagging"));
     }
-    String upload = bucket.begin(name, version.headers());
+  }
+
+  /// Cloudflare's R2 refuses a checksum beside the MD5. It cannot stand alone, since other stores
+  /// ignore it.
+  private String put(Headers headers, StoredName.Slice all)
+      throws SourceFault, InterruptedException {
+    var checksum = version.checksum().filter(sum -> !bucket.knows("refuses " + sum.getKey()));
+    if (checksum.isPresent()) {
+      try {
+        Headers both = headers.copy().set(checksum.get().getKey(), checksum.get().getValue());
+        return bucket.put(name, both, md5(all), all.body().open());
+      } catch (ObjectRefusal refused) {
+        // If the reason is another, it comes again.
+      }
+    }
+    String id = bucket.put(name, headers, md5(all), all.body().open());
+    checksum.ifPresent(sum -> bucket.learn("refuses " + sum.getKey()));
+    return id;
+  }
+
+  private String with(Headers headers) throws SourceFault, InterruptedException {
+    if (slices.size() == 1 && !version.etag().contains("-")) {
+      return put(headers, slices.getFirst());
+    }
+    String upload = bucket.begin(name, headers);
     try {
       return bucket.complete(name, upload, parts(upload));
     } catch (SourceFault | RuntimeException failed) {

@@ -2,6 +2,7 @@ package org.martlet.storageservice.mirror.s3;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,10 +22,13 @@ import org.martlet.common.protocol.TagText;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.s3.ObjectRefusal;
+import org.martlet.remote.s3.S3Bucket;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.likeness.Aspect;
+import org.martlet.storageservice.likeness.Likeness;
 import org.martlet.storageservice.mirror.LocalVersions;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.object.Found;
@@ -39,7 +43,7 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
   private static final long USUAL_PART = 64L << 20;
   private static final long LARGEST_PUT = 5L << 30;
   private static final int MAX_PARTS = 10_000;
-  private static final String USERS = "x-object-meta-";
+  static final String USERS = "x-object-meta-";
   private static final Set<String> STANDARD =
       Set.of(
           "cache-control",
@@ -104,16 +108,35 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
       etag = found.head().etag();
       isSealed |= found.isEncrypted();
     }
+    Map<String, String> tags = TagText.parse(head.register(Register.TAGS));
+    Optional<Retention> retention =
+        Retention.parse(head.register(Register.RETENTION))
+            .filter(kept -> kept.until() > records.caller().at().getEpochSecond());
+    boolean isHeld = head.register(Register.LEGAL_HOLD).equals("ON");
+    Headers attributes = new Headers();
+    content.metadata().forEach(attributes::set);
+    Likeness original =
+        Likeness.UNKNOWN
+            .withSize(size)
+            .withEtag(etag)
+            .withHeaders(attributes)
+            .withTags(tags)
+            .withAcl(head.register(Register.ACL))
+            .withRetention(retention)
+            .withLegalHold(isHeld)
+            .withEncryption(isSealed)
+            .withChecksum(content.payload().checksum());
     return new Outgoing(
         head.version(),
         size,
         etag,
         fields(content),
-        TagText.parse(head.register(Register.TAGS)),
-        Retention.parse(head.register(Register.RETENTION))
-            .filter(kept -> kept.until() > records.caller().at().getEpochSecond()),
-        head.register(Register.LEGAL_HOLD).equals("ON"),
-        storage(content, isSealed, rule));
+        tags,
+        retention,
+        isHeld,
+        storage(content, isSealed, rule),
+        checksum(content),
+        refers(content) ? original.notKnowing(Aspect.ETAG) : original);
   }
 
   private VersionContent content(ObjectHead head) throws InterruptedException {
@@ -166,16 +189,19 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
     }
     if (content.sealing() == VersionContent.Sealing.KMS && !rule.kmsKey().isEmpty()) {
       headers
-          .set("x-amz-server-side-encryption", "aws:kms")
+          .set(S3Bucket.ENCRYPTION, "aws:kms")
           .set("x-amz-server-side-encryption-aws-kms-key-id", rule.kmsKey());
     } else if (isSealed) {
-      headers.set("x-amz-server-side-encryption", "AES256");
-    }
-    String[] checksum = content.payload().checksum().split(" ");
-    if (isOnePut(content) && checksum.length == 3) {
-      headers.set("x-amz-checksum-" + FieldName.lower(checksum[0]), checksum[2]);
+      headers.set(S3Bucket.ENCRYPTION, "AES256");
     }
     return headers;
+  }
+
+  private static Optional<Map.Entry<String, String>> checksum(VersionContent content) {
+    String[] checksum = content.payload().checksum().split(" ");
+    return isOnePut(content) && checksum.length == 3
+        ? Optional.of(Map.entry("x-amz-checksum-" + FieldName.lower(checksum[0]), checksum[2]))
+        : Optional.empty();
   }
 
   /// The content, in the parts of its upload if S3 allows their sizes: they give the same ETag.

@@ -34,6 +34,7 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.SourceVersion;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.likeness.Likeness;
 import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
@@ -248,7 +249,8 @@ class S3DeliveryTest {
     List<Compared> differences() {
       return subjects()
           .map(version -> Assertions.assertDoesNotThrow(() -> delivery(version, false).compare()))
-          .filter(result -> !result.equals(Compared.EQUAL))
+          .filter(
+              result -> !result.equals(Compared.EQUAL) && result.kind() != Compared.Kind.LEFT_OUT)
           .toList();
     }
 
@@ -290,7 +292,9 @@ class S3DeliveryTest {
           TagText.parse(head.register(Register.TAGS)),
           Optional.empty(),
           false,
-          new Headers());
+          new Headers(),
+          Optional.empty(),
+          Likeness.UNKNOWN.withTags(TagText.parse(head.register(Register.TAGS))));
     }
 
     @Override
@@ -387,6 +391,16 @@ class S3DeliveryTest {
       public void catchUp(SourceVersion copy, Outgoing version) throws SourceFault {
         writes++;
         request(() -> tags.put(copy.id(), version.tags()));
+      }
+
+      @Override
+      public Likeness likeness(SourceVersion copy) {
+        return keepsVersions ? Likeness.UNKNOWN.withTags(tags.get(copy.id())) : Likeness.UNKNOWN;
+      }
+
+      @Override
+      public boolean isListed() {
+        return true;
       }
 
       @Override
