@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.collect.Maps;
 import com.google.common.io.Closer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -84,7 +83,8 @@ class IamClientsIT {
   @Test
   @Timeout(1200)
   void openTofuAppliesPlansNothingChangesAndDestroys() throws IOException {
-    initTofu();
+    Tofu.prepare(work, "/iam/main.tf");
+    tofu("init -plugin-dir=plugins");
     tofu("apply -auto-approve -var changed=false");
     tofu("plan -detailed-exitcode -var changed=false");
     JsonNode keys = json(tofu("output -json keys"));
@@ -112,22 +112,6 @@ class IamClientsIT {
             aws("list-policies --scope Local --policy-usage-filter PermissionsPolicy")
                 .findValuesAsString("PolicyName"))
         .doesNotContain("write");
-  }
-
-  /// The provider comes from the disk, so nothing is downloaded.
-  private void initTofu() throws IOException {
-    Path plugins = CLIENTS.resolve("tofu/plugins");
-    assumeTrue(Files.exists(plugins), "OpenTofu's provider is not there (.ci/run installs it)");
-    try (Stream<Path> files = Files.walk(plugins);
-        InputStream main = getClass().getResourceAsStream("/iam/main.tf")) {
-      Path platform = files.filter(Files::isRegularFile).findFirst().orElseThrow().getParent();
-      Path link =
-          work.resolve("plugins/localhost").resolve(plugins.relativize(platform).subpath(1, 5));
-      Files.createDirectories(link.getParent());
-      Files.createSymbolicLink(link, platform);
-      Files.copy(main, work.resolve("main.tf"));
-    }
-    tofu("init -plugin-dir=plugins");
   }
 
   private List<String> writable(AwsCredentials key) {
@@ -278,7 +262,7 @@ class IamClientsIT {
   }
 
   private String tofu(String arguments) {
-    return run(CLIENTS.resolve("tofu/bin/tofu").toString(), arguments);
+    return run(Tofu.PROGRAM, arguments);
   }
 
   private String martlet(String arguments) {

@@ -23,12 +23,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.Tofu;
 import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.ReplicationKey;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -66,6 +68,42 @@ class TwoSitesIT {
         open.close();
       }
     }
+  }
+
+  /// Each command starts the provider several times, and that takes a busy machine a minute.
+  @Test
+  @Timeout(1200)
+  void openTofuSetsUpASecondSiteAndPlansNoChange() throws IOException {
+    Tofu.prepare(work, "/sites/main.tf");
+    tofu("init -plugin-dir=plugins");
+    tofu("apply -auto-approve");
+    tofu("plan -detailed-exitcode");
+    put(a, "planned", "o", 10);
+    assertAlike("planned");
+    tofu("apply -auto-approve -var status=Disabled");
+    tofu("plan -detailed-exitcode -var status=Disabled");
+    tofu("destroy -auto-approve");
+  }
+
+  private void tofu(String line) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "-i",
+                "HOME=" + work,
+                "AWS_ACCESS_KEY_ID=" + RealS3.ACCESS_KEY,
+                "AWS_SECRET_ACCESS_KEY=" + RealS3.SECRET,
+                "AWS_ENDPOINT_URL=" + siteA.url(),
+                "AWS_EC2_METADATA_DISABLED=true",
+                "PATH=" + System.getenv("PATH"),
+                "TF_CLI_ARGS=-no-color",
+                "TF_VAR_a=" + siteA.url(),
+                "TF_VAR_b=" + siteB.url(),
+                Tofu.PROGRAM));
+    command.addAll(List.of(line.split(" ")));
+    MartletProcess.Finished finished = MartletProcess.run(command, work);
+    assertThat(finished.exitCode()).as("%s", finished.output()).isZero();
   }
 
   @Test

@@ -61,7 +61,14 @@ final class Subresource {
       boolean isMark =
           name.equals(S3Operation.REPLICATE_OBJECT.subresource())
               && !(method.equals("POST") && query.getOr(name, "").isEmpty());
-      if (KNOWN.contains(name) && !isMark) {
+      if (scope == Scope.BUCKET && name.startsWith("replication-")) {
+        // These of MinIO have values, so they would pass for marks, and list or create the bucket.
+        throw new S3Exception(
+            ErrorCode.NOT_IMPLEMENTED,
+            "MinIO's \""
+                + name
+                + "\" is not possible here. Operators use 'martlet mirror status', 'verify' and 'resync'.");
+      } else if (KNOWN.contains(name) && !isMark) {
         found.add(name);
       } else if (!mayBeOfPage && !isParameter(name) && query.getOr(name, "").isEmpty()) {
         throw new S3Exception(

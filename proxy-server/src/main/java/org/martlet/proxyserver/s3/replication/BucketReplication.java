@@ -119,7 +119,7 @@ public record BucketReplication(Containers containers, Mirrors mirrors, Remotes 
     if (!named.account().isEmpty() || other.equals(bucket)) {
       throw invalid(
           named.arn()
-              + " must be another bucket of this account, without an Account. For another store, write arn:martlet:replication::REMOTE:BUCKET.");
+              + " must be another bucket of this account, without an Account. For another store, write arn:aws:s3:::REMOTE/BUCKET or arn:martlet:replication::REMOTE:BUCKET.");
     }
     ContainerInfo info = containers.known(other);
     if (!request
@@ -131,7 +131,7 @@ public record BucketReplication(Containers containers, Mirrors mirrors, Remotes 
     }
     if (!info.exists()) {
       throw invalid(
-          "Destination bucket must exist: this account has no bucket %s. For another store, write arn:martlet:replication::REMOTE:BUCKET."
+          "Destination bucket must exist: this account has no bucket %s. For another store, write arn:aws:s3:::REMOTE/BUCKET or arn:martlet:replication::REMOTE:BUCKET."
               .formatted(named.bucket()));
     }
     return named.as(MirrorTarget.Kind.MARTLET);

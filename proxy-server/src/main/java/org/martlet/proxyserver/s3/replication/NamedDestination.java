@@ -11,16 +11,24 @@ import org.martlet.common.mirror.MirrorTarget;
 /// @param remote empty for a bucket of the same account
 /// @param account empty if the rule names none
 record NamedDestination(String remote, String account, String bucket) {
+  private static final String REMOTE = "([a-z0-9][a-z0-9_-]{0,62})";
+
+  /// Terraform takes only ARNs of Amazon's partitions, so the remote can also precede a slash.
   private static final Pattern ARN =
       Pattern.compile(
-          "arn:(?:aws:s3::|martlet:replication::([a-z0-9][a-z0-9_-]{0,62})):(\\w[\\w.-]{0,254})");
+          "arn:(?:aws:s3:::(?:"
+              + REMOTE
+              + "/)?|martlet:replication::"
+              + REMOTE
+              + ":)(\\w[\\w.-]{0,254})");
 
   static Optional<NamedDestination> parse(String arn, String account) {
     Matcher parts = ARN.matcher(arn);
-    return parts.matches()
-        ? Optional.of(
-            new NamedDestination(Strings.nullToEmpty(parts.group(1)), account, parts.group(2)))
-        : Optional.empty();
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    String remote = Strings.nullToEmpty(parts.group(1)) + Strings.nullToEmpty(parts.group(2));
+    return Optional.of(new NamedDestination(remote, account, parts.group(3)));
   }
 
   static NamedDestination of(MirrorTarget target) {

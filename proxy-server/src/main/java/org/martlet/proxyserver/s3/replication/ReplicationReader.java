@@ -2,7 +2,6 @@ package org.martlet.proxyserver.s3.replication;
 
 import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
-import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 
 import com.google.common.primitives.Ints;
 import java.util.ArrayList;
@@ -41,8 +40,7 @@ final class ReplicationReader {
   private static final int MAX_RULES = 1000;
   private static final int MAX_ID = 255;
   private static final int MAX_TEXT = 2048;
-  private static final String NO_TIMES =
-      "every change is sent at once, and 'martlet status' shows the backlog";
+
   private static final XmlShape DESTINATION =
       parent(
           "Destination",
@@ -51,8 +49,8 @@ final class ReplicationReader {
           leaf("StorageClass"),
           parent("AccessControlTranslation", leaf("Owner")),
           parent("EncryptionConfiguration", leaf("ReplicaKmsKeyID")),
-          parent("Metrics", leaf("Status"), unsupported("EventThreshold", NO_TIMES)),
-          unsupported("ReplicationTime", NO_TIMES));
+          Switch.METRICS.shape(),
+          Switch.TIME.shape());
   private static final XmlShape RULE =
       parent(
           "Rule",
@@ -130,13 +128,18 @@ final class ReplicationReader {
       throw invalid("Account", account, "an Account has only ASCII characters, without spaces.");
     }
     String arn = text(given, "Bucket", MAX_TEXT);
-    return NamedDestination.parse(arn, account)
-        .orElseThrow(
-            () ->
-                invalid(
-                    "Bucket",
-                    arn,
-                    "its Bucket must be arn:martlet:replication::REMOTE:BUCKET, or arn:aws:s3:::BUCKET for one of this account."));
+    NamedDestination named =
+        NamedDestination.parse(arn, account)
+            .orElseThrow(
+                () ->
+                    invalid(
+                        "Bucket",
+                        arn,
+                        "its Bucket must be arn:martlet:replication::REMOTE:BUCKET or arn:aws:s3:::REMOTE/BUCKET, or arn:aws:s3:::BUCKET for one of this account."));
+    if (!arn.equals(named.arn())) {
+      notes.put("Bucket", arn);
+    }
+    return named;
   }
 
   private MirrorRule rule() {
@@ -198,6 +201,16 @@ final class ReplicationReader {
       if (given.isEmpty()) {
         continue;
       }
+      if (one == Switch.TIME && isEnabled(given.get())) {
+        throw new S3Exception(
+            ErrorCode.NOT_IMPLEMENTED,
+            "Rule "
+                + number
+                + ": no ReplicationTime is promised. Every change is sent at once, and 'martlet status' shows the backlog.");
+      }
+      one.period()
+          .flatMap(given.get()::child)
+          .ifPresent(period -> notes.put(period.name(), minutes(period)));
       if (isEnabled(given.get())) {
         one.option().ifPresent(options::add);
       } else if (one == Switch.KMS_OBJECTS) {
@@ -222,6 +235,14 @@ final class ReplicationReader {
           "deletions have no tags. With a Filter by tags, disable DeleteMarkerReplication and DeleteReplication.");
     }
     return options;
+  }
+
+  private String minutes(XmlElement period) {
+    String minutes = period.textOf("Minutes").orElse("");
+    if (!minutes.matches("[0-9]{0,9}")) {
+      throw malformed("the Minutes of " + period.name() + " must be a whole number.");
+    }
+    return minutes;
   }
 
   private RuleFilter filter() {

@@ -35,7 +35,8 @@ record ReplicationWriter(NamedDestination destination, MirrorRule rule, XmlWrite
       switches(ReplicationReader.CRITERIA);
       out.end();
     }
-    out.start("Destination").element("Bucket", destination.arn());
+    out.start("Destination")
+        .element("Bucket", rule.notes().getOrDefault("Bucket", destination.arn()));
     ifGiven("Account", destination.account());
     ifGiven("StorageClass", rule.storageClass());
     ifGiven("AccessControlTranslation", "Owner", note("Owner"));
@@ -45,7 +46,13 @@ record ReplicationWriter(NamedDestination destination, MirrorRule rule, XmlWrite
   }
 
   private void switches(String parent) {
-    Switch.in(parent).forEach(one -> ifGiven(one.element, "Status", note(one.element)));
+    for (Switch one : Switch.in(parent)) {
+      if (!note(one.element).isEmpty()) {
+        out.start(one.element).element("Status", note(one.element));
+        one.period().ifPresent(name -> ifGiven(name, "Minutes", note(name)));
+        out.end();
+      }
+    }
   }
 
   private String note(String name) {

@@ -37,6 +37,16 @@ class SubresourceTest {
             problem -> assertThat(problem.code()).isEqualTo(ErrorCode.NOT_IMPLEMENTED));
   }
 
+  @ParameterizedTest
+  @CsvSource({"GET, replication-metrics=2", "GET, replication-check=", "PUT, replication-reset=1"})
+  void thoseOfMinioForReplicationNeitherListNorCreateABucket(String method, String query) {
+    assertThatThrownBy(
+            () -> Subresource.of(method, Scope.BUCKET, QueryString.parse(query), new Headers()))
+        .isInstanceOfSatisfying(
+            S3Exception.class,
+            problem -> assertThat(problem.text()).contains("martlet mirror status"));
+  }
+
   @Test
   void twoAreRefused() {
     assertThatThrownBy(

@@ -29,12 +29,13 @@ class ReplicationDocumentTest {
     <Destination><Bucket>arn:martlet:replication::far:b</Bucket><StorageClass>STANDARD_IA</StorageClass>
     <AccessControlTranslation><Owner>Destination</Owner></AccessControlTranslation>
     <EncryptionConfiguration><ReplicaKmsKeyID>key</ReplicaKmsKeyID></EncryptionConfiguration>
-    <Metrics><Status>Enabled</Status></Metrics></Destination></Rule>
+    <ReplicationTime><Status>Disabled</Status><Time><Minutes>15</Minutes></Time></ReplicationTime>
+    <Metrics><Status>Enabled</Status><EventThreshold><Minutes>15</Minutes></EventThreshold></Metrics></Destination></Rule>
     <Rule><ID>near</ID><Prefix>n</Prefix><Status>Disabled</Status>
     <Destination><Bucket>arn:aws:s3:::c</Bucket></Destination></Rule>
     <Rule><ID>old</ID><Prefix>a</Prefix><Status>Enabled</Status>
     <DeleteReplication><Status>Enabled</Status></DeleteReplication>
-    <Destination><Bucket>arn:martlet:replication::far:b</Bucket></Destination></Rule>"""
+    <Destination><Bucket>arn:aws:s3:::far/b</Bucket></Destination></Rule>"""
           .replace("\n", "");
 
   private static Map<NamedDestination, List<MirrorRule>> read(String rules) {
@@ -56,13 +57,16 @@ class ReplicationDocumentTest {
     ">2<, >0<, different values of Priority",
     ">2<, >99999999999<, whole number",
     ">old<, >near<, has this ID",
-    ">Disabled<, >Enabled<, deletions have no tags",
+    "Replication><Status>Dis, Replication><Status>En, deletions have no tags",
     ">Disabled<, >off<, Enabled or Disabled",
     "DeleteMarkerRep, DeleteRep, must be specified",
     "far:b, far:b/c, REMOTE:BUCKET",
     ":::c, :::.users, REMOTE:BUCKET",
     "<And>, <Prefix>x</Prefix><And>, belong into And",
-    "Metrics, ReplicationTime, sent at once",
+    "far/b, far/b/c, REMOTE/BUCKET",
+    "far/b, /b, REMOTE/BUCKET",
+    ">15<, >soon<, whole number",
+    "Time><Status>Dis, Time><Status>En, sent at once",
     "Objects><Status>En, Objects><Status>Dis, always replicated"
   })
   void mistakesAreNamed(String right, String wrong, String words) {
