@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.cli.remote.RealmCommand;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
@@ -24,6 +26,7 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.sync.SyncSignature;
 import org.martlet.remote.sync.SyncTo;
+import org.martlet.remote.sync.SyncedContainer;
 import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
@@ -257,6 +260,101 @@ class SyncedWritesIT extends CopyCase {
                   .orElse("DELETE"))
           .isEqualTo(method);
     }
+  }
+
+  /// The long bodies are cut on their way.
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 1", "false, 300000", "true, 300000"})
+  void aPostAtEitherSideKeepsTagsAndEtags(boolean inParts, int repeats) throws Exception {
+    String body = "four".repeat(repeats);
+    String[] more = {"x-amz-meta-long", "x".repeat(1500)};
+    if (inParts) {
+      String id =
+          s3("POST", "/o?uploads", "", more)
+              .body()
+              .replaceAll("(?s).*<UploadId>(.*)</UploadId>.*", "$1");
+      String part = header(s3("PUT", "/o?partNumber=1&uploadId=" + id, body), "ETag");
+      s3(
+          "POST",
+          "/o?uploadId=" + id,
+          "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>"
+              + part
+              + "</ETag></Part></CompleteMultipartUpload>");
+    } else {
+      s3("PUT", "/o", body, more);
+    }
+    s3(
+        "PUT",
+        "/o?tagging",
+        "<Tagging><TagSet><Tag><Key>k</Key><Value>v</Value></Tag></TagSet></Tagging>");
+    String etag = header(s3("HEAD", "/o", ""), "ETag");
+    assertThat(etag).matches(inParts ? ".*-1\"" : "\"\\w{32}\"");
+    send("POST", bucket, "", TO, "//r/here" + far);
+    Subject outward =
+        new Subject(
+            service.mirrors().of(bucket).getFirst(),
+            subject(bucket, far, 0).path(),
+            Optional.of(VersionId.NULL),
+            true);
+    sync(outward);
+    assertThat(header(send("HEAD", far + "/o", ""), "X-Object-Meta-Long")).isEqualTo(more[1]);
+    assertThat(compare()).isEqualTo(Compared.Kind.LEFT_OUT);
+
+    int posts = 0;
+    for (ObjectPath at : List.of(far, bucket, far, far)) {
+      send("POST", at + "/o", "", "X-Object-Meta-Post", "" + ++posts, "Content-Type", "a/" + posts);
+      sync(at.equals(far) ? subject(far, bucket, 0) : outward);
+      assertThat(header(send("HEAD", far + "/o", ""), "X-Object-Meta-Post")).isEqualTo("" + posts);
+      assertThat(header(s3("HEAD", "/o", ""), "ETag")).isEqualTo(etag);
+      assertThat(header(s3("HEAD", "/o", ""), "Content-Type")).isEqualTo("a/" + posts);
+      assertThat(s3("/o?tagging")).contains("<Key>k</Key>");
+    }
+    assertThat(header(send("HEAD", bucket + "/o", ""), "X-Timestamp"))
+        .isEqualTo(header(send("HEAD", far + "/o", ""), "X-Timestamp"));
+    assertThat(get(bucket + "/o").equals(body)).isTrue();
+
+    send("PUT", far + "/o", body.substring(0, 4));
+    sync(far, bucket);
+    assertThat(s3("/o?tagging")).as("a PUT replaces all").doesNotContain("<Key>");
+  }
+
+  @Test
+  void aPostOfOtherBytesBringsThem() {
+    receive("PUT", OLD, "other");
+    assertThat(receive("PUT", LATER, BODY, "ETag", MD5, SyncedContainer.BODY_TIMESTAMP, "soon"))
+        .isEqualTo(400);
+    assertThat(receive("PUT", LATER, BODY, "ETag", MD5, SyncedContainer.BODY_TIMESTAMP, OLD))
+        .isEqualTo(201);
+    assertThat(get(bucket + "/o")).isEqualTo(BODY);
+  }
+
+  @Test
+  void aResyncNamesWhatWasDeletedThereAndFillsAContainerThatIsMadeAgain() throws Exception {
+    s3("PUT", "/o", BODY, "x-amz-tagging", "k=v");
+    sync(bucket, far);
+    send("DELETE", far + "/o", "");
+    assertThat(sync(subject(bucket, far, 1))).isEqualTo(Sent.Kind.REFUSED);
+
+    send("DELETE", far, "");
+    send("PUT", far, "", KEY, "shared");
+    assertThat(sync(subject(bucket, far, 1))).isEqualTo(Sent.Kind.CHANGED);
+    assertThat(get(far)).isEqualTo("o\n");
+    sync(far, bucket);
+    assertThat(s3("/o?tagging")).contains("<Key>k</Key>");
+    assertThat(compare()).isEqualTo(Compared.Kind.LEFT_OUT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "X-Object-Meta-A, b",
+    "Content-Type, a/b",
+    "X-Delete-At, 4000000000",
+    "X-Object-Manifest, c/p"
+  })
+  void theSameTimestampAndBytesAreNotEnoughToBeEqual(String name, String value) throws Exception {
+    receive("PUT", OLD, BODY);
+    signed("r", "first", "PUT", far + "/o", OLD, BODY, name, value);
+    assertThat(compare()).isEqualTo(Compared.Kind.DIFFERENT);
   }
 
   @Test

@@ -63,6 +63,19 @@ public record Constraints(
         ServiceSettings.Limits.DEFAULT.listingPage());
   }
 
+  /// For objects that S3's API may have written: it limits only the sum of their metadata.
+  Constraints ofBothApis() {
+    int sum = metadata.overall();
+    return new Constraints(
+        names,
+        new Metadata(sum, sum, sum, sum),
+        maxFileSize,
+        maxHeaderSize,
+        extraHeaderCount,
+        accountListingLimit,
+        containerListingLimit);
+  }
+
   /// The most headers that a request may have.
   public int maxHeaderCount() {
     return metadata.count() + OTHER_HEADERS + extraHeaderCount;

@@ -67,10 +67,14 @@ public record SyncReceiver(SyncedWrites writes, StoredManifests manifests, Const
       throw ApiException.badRequest(
           "A change by container sync has no query, condition or source of a copy.");
     }
+    return clock("X-Timestamp", SyncAuthentication.timestamp(request));
+  }
+
+  private static Timestamp clock(String header, String text) {
     try {
-      return Timestamp.parse(SyncAuthentication.timestamp(request));
+      return Timestamp.parse(text);
     } catch (IllegalArgumentException e) {
-      throw ApiException.badRequest("X-Timestamp must be a number of seconds since 1970.");
+      throw ApiException.badRequest(header + " must be a number of seconds since 1970.");
     }
   }
 
@@ -91,11 +95,16 @@ public record SyncReceiver(SyncedWrites writes, StoredManifests manifests, Const
             .ofSync(
                 RequestFlags.isTrue(headers, SyncedContainer.ENCRYPTED),
                 path,
-                ObjectUpload.wanted(request, constraints, link));
+                ObjectUpload.wanted(request, constraints.ofBothApis(), link));
     Caller caller = new SwiftCaller(request);
     if (link.isPresent()) {
       ObjectController.refuseBody(request, SymlinkHeaders.NO_BODY);
       return created(writes.put(caller, path, at, wanted, Body.empty()));
+    }
+    String written = headers.get(SyncedContainer.BODY_TIMESTAMP);
+    if (written != null) {
+      writes.post(
+          caller, path, at, clock(SyncedContainer.BODY_TIMESTAMP, written), wanted, isManifest);
     }
     if (isManifest) {
       return manifests.with(

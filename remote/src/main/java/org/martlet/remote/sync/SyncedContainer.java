@@ -27,6 +27,9 @@ public final class SyncedContainer {
   /// Asks a Martlet not to store an object in the clear. Swift ignores it.
   public static final String ENCRYPTED = "X-Martlet-Encrypted";
 
+  /// Tells a Martlet when the body was written, if a later POST is the news. Swift ignores it.
+  public static final String BODY_TIMESTAMP = "X-Martlet-Body-Timestamp";
+
   private final MirrorTarget to;
   private final Realm realm;
   private final String key;

@@ -1,7 +1,6 @@
 package org.martlet.storageservice.sync;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.SentNote;
 import org.martlet.common.protocol.ObjectHead;
@@ -14,15 +13,27 @@ enum Delivery {
   /// It had a later tombstone.
   TOO_LATE;
 
+  private static final String LATE = "late";
+
   /// Empty if the object has changed since the mirror's last note.
   static Optional<Delivery> of(Mirror mirror, ObjectHead object) {
     return SentNote.of(mirror, object)
-        .flatMap(
-            note -> Stream.of(values()).filter(one -> one.note(object).equals(note)).findAny());
+        .filter(note -> note.equals(ARRIVED.note(object, note.remoteId())))
+        .map(note -> note.remoteId().equals(LATE) ? TOO_LATE : ARRIVED);
   }
 
-  SentNote note(ObjectHead object) {
+  /// The ETag of the copy of a body that was joined or cut on its way. It outlasts a POST.
+  static Optional<String> etagThere(Mirror mirror, ObjectHead object) {
+    return SentNote.of(mirror, object).map(SentNote::remoteId).filter(Delivery::isEtag);
+  }
+
+  static boolean isEtag(String text) {
+    return text.matches("[0-9a-f]{32}");
+  }
+
+  /// @param etag see [#etagThere]; may be empty
+  SentNote note(ObjectHead object, String etag) {
     return new SentNote(
-        object.stored().normal(), SentNote.Result.SENT, this == ARRIVED ? "" : "late");
+        object.stored().normal(), SentNote.Result.SENT, this == ARRIVED ? etag : LATE);
   }
 }

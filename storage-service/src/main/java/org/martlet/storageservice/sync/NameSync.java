@@ -25,6 +25,9 @@ import org.martlet.storageservice.sync.SyncSegments.Cut;
 /// each change, so requests may be late or repeated.
 record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
 
+  private static final Compared WRITTEN_LATER =
+      new Compared(Compared.Kind.CHANGED_THERE, "It was written there later.");
+
   Sent send() throws SourceFault, InterruptedException {
     if (!here.head().isLive()) {
       // The segments go first: without their manifest, a further attempt would not find them.
@@ -41,43 +44,70 @@ record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
           "The object is a multipart upload with X-Object-Manifest. Write it again.");
     }
     Optional<Held> there = head(subject.name());
-    return isAsNew(there)
-        ? noted(Delivery.ARRIVED, Sent.NOTHING)
-        : put(there.flatMap(NameSync::cut));
+    return isAsNew(there) ? found(there.orElseThrow(), Sent.NOTHING) : put(there);
   }
 
   private boolean isAsNew(Optional<Held> there) {
     return there.filter(held -> lead(held) <= 0).isPresent();
   }
 
-  private Sent noted(Delivery delivery, Sent result) throws InterruptedException {
-    here.note(subject.mirror(), delivery);
+  /// Notes that the other side has this state, or a later one.
+  private Sent found(Held there, Sent result) throws InterruptedException {
+    boolean isReshaped = lead(there) == 0 && (here.isOfParts() || cut(there).isPresent());
+    return noted(Delivery.ARRIVED, isReshaped ? there.etag() : etagThere().orElse(""), result);
+  }
+
+  private Optional<String> etagThere() {
+    return Delivery.etagThere(subject.mirror(), here.head());
+  }
+
+  private Sent noted(Delivery delivery, String etag, Sent result) throws InterruptedException {
+    here.note(subject.mirror(), delivery, Delivery.isEtag(etag) ? etag : "");
     return result;
   }
 
-  private Sent put(Optional<Cut> before) throws SourceFault, InterruptedException {
+  private Sent put(Optional<Held> there) throws SourceFault, InterruptedException {
+    Optional<Cut> before = there.flatMap(NameSync::cut);
     Found whole = here.read(Reading.content());
     long size = Outgoing.size(whole);
     Optional<Cut> cut =
         size > other.largestBody() && !here.isManifest()
             ? Optional.of(Cut.of(here.head().data(), size, other.largestBody()))
             : Optional.empty();
+    Headers headers = here.headers(whole);
+    if (here.isOfParts() && there.filter(held -> !isManifest(held)).isPresent()) {
+      etagThere().filter(there.get().etag()::equals).ifPresent(md5 -> headers.set("ETag", md5));
+    }
     Outcome outcome =
         cut.isPresent()
             ? putInSegments(whole, cut.get())
-            : other.put(subject.name(), here.clock(), here.headers(whole), whole.body());
+            : other.put(subject.name(), here.clock(), headers, whole.body());
     return switch (outcome) {
-      case Outcome.Outdated outdated ->
-          noted(isAsNew(head(subject.name())) ? Delivery.ARRIVED : Delivery.TOO_LATE, Sent.NOTHING);
+      case Outcome.Outdated outdated -> notStored();
       case Outcome.Rejected rejected -> Sent.refused(rejected.why());
       case Outcome.Stored stored -> {
         // A manifest may have come from there, and still name them.
         if (!here.isManifest() && !before.equals(cut)) {
           deleteSegments(before);
         }
-        yield noted(Delivery.ARRIVED, Sent.changed(size));
+        yield noted(
+            Delivery.ARRIVED,
+            here.isOfParts() || cut.isPresent() ? stored.etag() : "",
+            Sent.changed(size));
       }
     };
+  }
+
+  /// The other side has taken only the metadata, or has something later.
+  private Sent notStored() throws SourceFault, InterruptedException {
+    Optional<Held> there = head(subject.name());
+    if (isAsNew(there)) {
+      return found(there.orElseThrow(), lead(there.get()) == 0 ? Sent.changed(0) : Sent.NOTHING);
+    }
+    // After a resync, the operator expects every object there.
+    return subject.mirror().round() > 0 && !subject.isQueued()
+        ? Sent.refused("The destination has deleted it later. POST the object to send it again.")
+        : noted(Delivery.TOO_LATE, "", Sent.NOTHING);
   }
 
   /// Segments that are there stay, so after a POST only the manifest travels.
@@ -149,8 +179,8 @@ record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
           : Compared.EQUAL;
     }
     long lead = lead(there.get());
-    if (lead < 0) {
-      return new Compared(Compared.Kind.CHANGED_THERE, "It was written there later.");
+    if (lead < 0 && !here.head().isLive()) {
+      return WRITTEN_LATER;
     }
     if (!here.head().isLive()) {
       return new Compared(Compared.Kind.DIFFERENT, "It is deleted here, but not there.");
@@ -158,23 +188,12 @@ record NameSync(Subject subject, Outgoing here, SyncedContainer other) {
     if (lead > 0) {
       return new Compared(Compared.Kind.DIFFERENT, "It is older there.");
     }
-    return hasSameContent(there.get())
-        ? Compared.EQUAL
-        : new Compared(
-            Compared.Kind.DIFFERENT,
-            "It has the same timestamp there, but other content. Write it again.");
+    Compared content = new SyncedLikeness(here, there.get(), etagThere()).compare();
+    return lead < 0 && content.kind() == Compared.Kind.DIFFERENT ? WRITTEN_LATER : content;
   }
 
-  /// The ETag of a manifest says nothing about the content.
-  private boolean hasSameContent(Held there) throws InterruptedException {
-    if (here.isManifest() || there.headers().contains(Attributes.SLO_FLAG)) {
-      return true;
-    }
-    Found found = here.read(Reading.head().withoutCustomerKey());
-    found.discard();
-    return here.isOfParts()
-        ? Outgoing.size(found) == there.size()
-        : found.head().etag().equals(there.etag());
+  static boolean isManifest(Held there) {
+    return there.headers().contains(Attributes.SLO_FLAG);
   }
 
   private Optional<Held> head(String name) throws SourceFault {

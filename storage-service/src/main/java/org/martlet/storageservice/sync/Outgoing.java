@@ -54,13 +54,13 @@ record Outgoing(
     return found;
   }
 
-  void note(Mirror mirror, Delivery delivery) throws InterruptedException {
+  void note(Mirror mirror, Delivery delivery, String etag) throws InterruptedException {
     records.note(
         caller,
         path,
         head,
         mirror.register(),
-        delivery.note(head).text(mirror),
+        delivery.note(head, etag).text(mirror),
         SentNote.clockFor(mirror, head));
   }
 
@@ -74,6 +74,12 @@ record Outgoing(
     return found.isEncrypted() ? sent.set(SyncedContainer.ENCRYPTED, "true") : sent;
   }
 
+  /// Whether this attribute is one that a POST sets, and a client sees.
+  static boolean travels(String name) {
+    return FieldName.same(name, "Content-Type")
+        || (Attributes.kind(name).isReplacedByPost() && !Attributes.isHidden(name));
+  }
+
   /// The headers of a PUT of the object.
   Headers headers(Found whole) {
     Headers sent = ofBytes(whole);
@@ -81,13 +87,15 @@ record Outgoing(
         .attributes()
         .forEach(
             (name, value) -> {
-              if (FieldName.same(name, "Content-Type")
-                  || (Attributes.kind(name).isReplacedByPost()
-                      && !Attributes.isHidden(name)
-                      && !value.isEmpty())) {
+              if (travels(name) && !value.isEmpty()) {
                 sent.set(name, value);
               }
             });
+    if (SyncedWrites.isRevived(head)) {
+      sent.set(SyncedContainer.BODY_TIMESTAMP, Timestamp.ZERO.normal());
+    } else if (clock().ticks() > head.data().ticks()) {
+      sent.set(SyncedContainer.BODY_TIMESTAMP, head.data().normal());
+    }
     Symlink.of(whole.attributes()).ifPresent(link -> link.showIn(sent));
     if (isManifest()) {
       sent.set(Attributes.SLO_FLAG, "True");

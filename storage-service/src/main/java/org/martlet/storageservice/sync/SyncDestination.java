@@ -2,9 +2,10 @@ package org.martlet.storageservice.sync;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorTarget;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
@@ -22,6 +23,7 @@ import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.Destination;
 import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
+import org.martlet.storageservice.mirror.Surplus;
 import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.Objects;
@@ -69,16 +71,20 @@ public record SyncDestination(
     return name.isEmpty() ? Compared.EQUAL : name.get().compare();
   }
 
+  @Override
+  public Surplus surplus(Caller caller, ObjectPath bucket, Mirror mirror, String after) {
+    return Surplus.unasked(
+        "Container sync shows no listing, and no tags, ACL or encryption of a copy.");
+  }
+
   /// Empty if the name has nothing to say: absence deletes nothing, and an expired object's
   /// tombstone is still to come.
   private Optional<NameSync> find(Caller caller, Subject subject)
       throws SourceFault, InterruptedException {
     ContainerInfo container = access.containerOf(subject.path());
     ObjectHead here = records.lookSettled(caller, subject.path(), Optional.of(VersionId.NULL));
-    boolean isOfEarlierContainer =
-        !here.isLive() && !ForeignClock.is(here.data()) && !here.data().isAfter(container.life());
     if (!here.isKnown()
-        || isOfEarlierContainer
+        || SyncedWrites.isOfEarlierContainer(here, container)
         || (here.isLive() && here.hasExpired(Timestamp.of(caller.at()), false))) {
       return Optional.empty();
     }

@@ -14,11 +14,13 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.Archive;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
@@ -28,10 +30,13 @@ import org.martlet.storageservice.large.ManifestEntry;
 import org.martlet.storageservice.large.References;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ForeignWrites;
+import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
+import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.object.Symlink;
 import org.martlet.storageservice.seal.Encryption;
 
 /// Stores what container sync brings, with the sender's timestamps. These are a tenant's writes:
@@ -49,6 +54,9 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
 
   private static final Duration AHEAD = Duration.ofMinutes(5);
 
+  /// The [Replica#from] of a copy that lies just above the tombstone of an earlier container.
+  private static final String REVIVED = "sync-revived";
+
   /// Places within a tick, see [ForeignClock#of].
   private static final int OF_BODY = 0;
 
@@ -58,18 +66,20 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
   public Optional<Stored> put(
       Caller caller, ObjectPath path, Timestamp at, NewObject object, Body body)
       throws InterruptedException {
-    mustAdmit(caller, access.writable(caller, path), at);
-    if (ForeignWrites.unlessLost(() -> records.lookSettled(caller, path, Optional.empty()))
-            .stored()
-            .ticks()
-        >= at.ticks()) {
+    ContainerInfo container = access.writable(caller, path);
+    mustAdmit(caller, container, at);
+    ObjectHead held = look(caller, path);
+    boolean isOutranked = held.stored().ticks() >= at.ticks();
+    if (isOutranked && !isOfEarlierContainer(held, container)) {
       return Optional.empty();
     }
-    Replica mark = new Replica(at.ticks(), "sync", Timestamp.of(caller.at()));
+    Timestamp clock = isOutranked ? Timestamp.ofTicks(held.stored().ticks() + 1) : at;
+    Replica mark =
+        new Replica(clock.ticks(), isOutranked ? REVIVED : "sync", Timestamp.of(caller.at()));
     NewObject marked =
         object.with(object.attributes().copy().set(Attributes.REPLICA, mark.text()), object.etag());
     try {
-      return Optional.of(objects.write(Dated.of(caller, at, OF_BODY), path, marked, body));
+      return Optional.of(objects.write(Dated.of(caller, clock, OF_BODY), path, marked, body));
     } catch (KeyFailure locked) {
       // Unlike an outage, this must not hold up the sender's other objects.
       boolean lasts =
@@ -82,7 +92,73 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
     }
   }
 
-  /// The same for a static large object, whose segments need not be here yet.
+  private ObjectHead look(Caller caller, ObjectPath path) throws InterruptedException {
+    return ForeignWrites.unlessLost(() -> records.lookSettled(caller, path, Optional.empty()));
+  }
+
+  /// Such a tombstone says nothing about the container that has its name now.
+  static boolean isOfEarlierContainer(ObjectHead held, ContainerInfo container) {
+    return !held.isLive()
+        && !ForeignClock.is(held.data())
+        && !held.data().isAfter(container.life());
+  }
+
+  /// Whether its clock is later than its body is.
+  static boolean isRevived(ObjectHead held) {
+    return Replica.of(held).filter(mark -> mark.from().equals(REVIVED)).isPresent();
+  }
+
+  /// Carries out a POST that travels as a PUT, if its body is here. So the object keeps its tags,
+  /// ACL and ETag, and the PUT is then no longer new.
+  ///
+  /// @param written when the sender's body was
+  public void post(
+      Caller caller,
+      ObjectPath path,
+      Timestamp at,
+      Timestamp written,
+      NewObject object,
+      boolean isManifest)
+      throws InterruptedException {
+    ContainerInfo container = access.writable(caller, path);
+    mustAdmit(caller, container, at);
+    ObjectHead held = look(caller, path);
+    long known = held.stored().ticks();
+    if (!held.isLive()
+        || held.hasExpired(Timestamp.of(caller.at()), false)
+        || Symlink.of(held.attributes()).isPresent()
+        || written.ticks() > known
+        || known >= at.ticks()) {
+      return;
+    }
+    Found own;
+    try {
+      own = records.read(caller, path, Reading.head().withVersion(VersionId.NULL));
+    } catch (CustomerKeyFailure | KeyFailure unreadable) {
+      return;
+    }
+    own.discard();
+    boolean isSame =
+        (own.attributes().contains(Attributes.SLO_FLAG) == isManifest
+                && object.etag().equals(Optional.of(own.head().etag())))
+            || container.mirrors().containerSync().stream()
+                .flatMap(mirror -> Delivery.etagThere(mirror, held).stream())
+                .anyMatch(etag -> object.etag().equals(Optional.of(etag)));
+    if (isSame && (own.isEncrypted() || !(object.encryption() instanceof Encryption.ServerKey))) {
+      Headers metadata = new Headers();
+      object
+          .attributes()
+          .forEach(
+              (name, value) -> {
+                if (Outgoing.travels(name)) {
+                  metadata.set(name, value);
+                }
+              });
+      objects.updateMetadata(Dated.of(caller, at, OF_BODY), path, metadata);
+    }
+  }
+
+  /// As the other `put`, for a static large object, whose segments need not be here yet.
   public Optional<Stored> put(
       Caller caller, ObjectPath path, Timestamp at, NewObject object, List<ManifestEntry> entries)
       throws InterruptedException {
