@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /// Reads the [Horizon] for a node's replicator, on a thread of its own, so that no pass waits for
 /// it. It also releases the holds that their buckets no longer need, once they are the earliest,
-// and applies the [HoldLimit] to them.
+/// and applies the [HoldLimit] to them.
 ///
 /// - Cost: for each reading, one page of one row if nothing is held. Otherwise nine, and the heads
 ///   of three buckets, however many are imported or mirrored.

@@ -35,7 +35,7 @@ record SourceWalk(
     default void leaves(Position last) throws InterruptedException {}
 
     /// The source lacks the bucket, refuses to list it, or is not understood. The walk goes on with
-    // the next one.
+    /// the next one.
     default void refused(Position at, SourceFault fault) throws InterruptedException {}
   }
 

@@ -15,7 +15,7 @@ import org.martlet.storageservice.container.ContainerInfo;
 /// - Shape: `docs/internals/disk-format.md`, "Imports" and "The walk of a mirror".
 ///
 /// @param holder an import's remote, after `stopped:` if it is that; or `to:` or `from:`, and a
-// mirror's id
+/// mirror's id
 public record Hold(Timestamp since, String holder, ObjectPath bucket) {
   public static final String ACCOUNT = ".imports";
   public static final String CONTAINER = "holds";

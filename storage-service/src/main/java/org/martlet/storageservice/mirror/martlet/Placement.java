@@ -12,7 +12,7 @@ import org.martlet.storageservice.mirror.VersionState;
 /// for it. It changes nothing.
 ///
 /// A tombstone wins against its version for ever. So a version that may come back gets the next
-// free
+/// free
 /// record of the same date, and keeps its id as an imported one does.
 ///
 /// - Source: `docs/adr/0077-the-way-back.md`.
