@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.replication.RowNames;
+import org.martlet.storageservice.Choice;
+import org.martlet.storageservice.EarlierChoices;
 import org.martlet.storageservice.container.ListingPart;
-import org.martlet.storageservice.object.Choice;
-import org.martlet.storageservice.object.EarlierChoices;
 
 /// Goes through the names of a bucket, and holds one page of rows, however many versions a name
 /// has.

@@ -14,10 +14,10 @@ import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
+import org.martlet.storageservice.EarlierChoices;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.FewAtOnce;
-import org.martlet.storageservice.object.EarlierChoices;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// The restores of all buckets. Only proxies [#resume] to do the work, and each takes one at a

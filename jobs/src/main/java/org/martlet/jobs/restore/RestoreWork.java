@@ -11,11 +11,11 @@ import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.KeyFailure;
-import org.martlet.storageservice.object.Choice;
 
 /// One turn at a restore: it plans a page, stores it, takes its steps, and stores the progress.
 ///

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
-import org.martlet.storageservice.object.Choice;
+import org.martlet.storageservice.Choice;
 
 /// Finds what one name showed at a time: the version that was written last before it, unless
 /// another one was chosen after that. It takes the name's rows in their order, and keeps three at

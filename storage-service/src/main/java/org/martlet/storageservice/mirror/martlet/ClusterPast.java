@@ -8,11 +8,11 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.copy.ForeignIds;
-import org.martlet.storageservice.object.Choice;
 
 /// The [NamePast] in this cluster's pins, listings and records of restores.
 record ClusterPast(ReplicaStore store, Caller caller, ObjectPath path) implements NamePast {

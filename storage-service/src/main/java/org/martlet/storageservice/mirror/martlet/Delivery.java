@@ -9,6 +9,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
 import org.martlet.storageservice.mirror.NameRecords;
@@ -16,7 +17,6 @@ import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
-import org.martlet.storageservice.object.Choice;
 
 /// Sends one [Subject]: decides whether the rules want it at the destination, offers
 /// its state, and notes the result.

@@ -3,7 +3,7 @@ package org.martlet.storageservice.mirror.martlet;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.storageservice.object.Choice;
+import org.martlet.storageservice.Choice;
 
 /// What a cluster knows about one name beside its records.
 ///

@@ -6,10 +6,10 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
-import org.martlet.storageservice.object.Choice;
 
 /// Changes the records of one name at a destination, with the clocks of a source.
 ///

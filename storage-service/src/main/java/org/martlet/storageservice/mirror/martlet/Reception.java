@@ -13,12 +13,12 @@ import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
-import org.martlet.storageservice.object.Choice;
 
 /// Carries out the [Plan] for one admitted offer, and sees to it that the name shows nothing that
 /// the source has deleted. It reads a few records, however many versions the name has.

@@ -25,13 +25,13 @@ import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.storageservice.Choice;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.large.ManifestEntry;
 import org.martlet.storageservice.mirror.NameRecords;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
-import org.martlet.storageservice.object.Choice;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.seal.Encryption;
 

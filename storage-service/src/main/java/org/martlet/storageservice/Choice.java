@@ -1,4 +1,4 @@
-package org.martlet.storageservice.object;
+package org.martlet.storageservice;
 
 import org.martlet.common.model.Timestamp;
 

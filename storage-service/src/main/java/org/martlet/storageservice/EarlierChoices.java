@@ -1,4 +1,4 @@
-package org.martlet.storageservice.object;
+package org.martlet.storageservice;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,8 +11,6 @@ import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Sha256;
 import org.martlet.common.model.Timestamp;
-import org.martlet.storageservice.SmallObjects;
-import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Failure;
 
 /// The choices that restores and mirrors have replaced in one bucket. A name's records keep only
