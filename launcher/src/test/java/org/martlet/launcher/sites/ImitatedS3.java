@@ -39,6 +39,7 @@ final class ImitatedS3 implements AutoCloseable {
   volatile Function<Call, Optional<String>> errors = call -> Optional.empty();
 
   volatile boolean keepsVersions = true;
+  volatile boolean garblesListings;
 
   private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
   private final NavigableMap<String, List<Stored>> names = new TreeMap<>();
@@ -157,6 +158,9 @@ final class ImitatedS3 implements AutoCloseable {
     }
     if (query.containsKey("object-lock")) {
       return xml("ObjectLockConfiguration", "<ObjectLockEnabled>Enabled</ObjectLockEnabled>");
+    }
+    if (garblesListings) {
+      return xml("html", "");
     }
     var rows = new StringBuilder("<IsTruncated>false</IsTruncated>");
     names.forEach(

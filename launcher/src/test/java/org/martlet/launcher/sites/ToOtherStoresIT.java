@@ -158,6 +158,18 @@ class ToOtherStoresIT {
   }
 
   @Test
+  void aListingThatIsNotUnderstoodEndsTheVerification() {
+    here.versioned(bucket);
+    put("a", "text");
+    replicate(0);
+    there.garblesListings = true;
+
+    assertThat(verify(1))
+        .contains("a: At the destination", "not understood")
+        .doesNotContain("waits");
+  }
+
+  @Test
   void verifyNamesEachDifference() {
     there.keepsVersions = false;
     here.versioned(bucket);

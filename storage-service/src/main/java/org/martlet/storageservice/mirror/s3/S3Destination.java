@@ -161,7 +161,7 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
           ? new Compared(Compared.Kind.MISSING, String.valueOf(ofName.getMessage()))
           : Compared.EQUAL;
     } catch (SourceFault fault) {
-      if (showsOthers(subject)) {
+      if (fault.kind() == SourceFault.Kind.NOT_UNDERSTOOD || showsOthers(subject)) {
         throw ofOne(fault);
       }
       throw fault;
@@ -173,8 +173,16 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
   public Surplus surplus(Caller caller, ObjectPath bucket, Mirror mirror, String after)
       throws SourceFault, InterruptedException {
     MirrorTarget target = mirror.target();
-    ObjectPage page =
-        remotes.source(target.remote()).objects(target.bucket(), "", "", after, Source.MAX_PAGE);
+    ObjectPage page;
+    try {
+      page =
+          remotes.source(target.remote()).objects(target.bucket(), "", "", after, Source.MAX_PAGE);
+    } catch (SourceFault fault) {
+      if (fault.kind() != SourceFault.Kind.NOT_UNDERSTOOD) {
+        throw fault;
+      }
+      return Surplus.unasked(String.valueOf(fault.getMessage()));
+    }
     List<Surplus.Found> found =
         new ArrayList<>(
             FewAtOnce.found(
