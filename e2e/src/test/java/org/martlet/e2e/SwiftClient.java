@@ -39,7 +39,8 @@ public final class SwiftClient {
             .build();
     try {
       HttpResponse<Void> response = http.send(request, BodyHandlers.discarding());
-      if (response.statusCode() != 200) {
+      // Ceph answers 204.
+      if (response.statusCode() != 200 && response.statusCode() != 204) {
         throw new AssertionError("login as " + user + " answered " + response.statusCode());
       }
       return new SwiftClient(

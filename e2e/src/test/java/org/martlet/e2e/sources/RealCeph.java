@@ -49,6 +49,7 @@ public final class RealCeph extends RealS3 {
         osd pool default size = 1
         osd pool default pg num = 1
         osd crush chooseleaf type = 0
+        rgw swift account in url = true
         rgw data = %1$s
         rgw frontends = beast endpoint=127.0.0.1:%4$d tcp_nodelay=1
         """
@@ -65,6 +66,9 @@ public final class RealCeph extends RealS3 {
         command(
             "radosgw-admin user create --uid=test --display-name=test --access-key=%s --secret-key=%s"
                 .formatted(ACCESS_KEY, SECRET)));
+    finish(
+        command(
+            "radosgw-admin subuser create --uid=test --subuser=test:tester --access=full --key-type=swift --secret-key=testing"));
     run(ports.getFirst(), Map.of(), command("radosgw -f -n client.rgw"));
     awaitBuckets();
   }
