@@ -17,6 +17,7 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.RowClocks.Kind;
 import org.martlet.jobs.restore.RestoreStep.Outcome;
+import org.martlet.storageservice.EarlierChoices;
 import org.martlet.storageservice.container.Failure;
 
 class RestoreJobsTest {

@@ -27,6 +27,7 @@ import org.martlet.common.runtime.Waiting;
 import org.martlet.remote.RemoteAccess;
 import org.martlet.storageservice.ObjectRenames;
 import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.remote.Remotes;
 
 /// Both APIs on an attached bucket. Its source is another bucket of the same cluster, which is read
 /// by either API.
@@ -58,14 +59,14 @@ class AttachedBucketIT extends CopyCase {
         .add(
             "s3",
             RemoteAccess.s3(url, "test:admin", "a key of the test"),
-            false,
+            Remotes.Replacing.NONE,
             name -> Optional.empty());
     service
         .remotes()
         .add(
             "swift",
             RemoteAccess.tempAuth(url, "test:admin", "a key of the test"),
-            false,
+            Remotes.Replacing.NONE,
             name -> Optional.empty());
   }
 
