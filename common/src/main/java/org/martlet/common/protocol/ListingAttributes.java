@@ -38,6 +38,9 @@ public final class ListingAttributes {
   /// The state and the source of a bucket's import.
   public static final String IMPORT = CONTAINER + "Import";
 
+  /// The beginning of a bucket's first import.
+  public static final String FIRST_IMPORT = IMPORT + "-First";
+
   /// The beginning of an import that has been stopped for its age.
   public static final String IMPORT_STOPPED = IMPORT + "-Stopped";
 

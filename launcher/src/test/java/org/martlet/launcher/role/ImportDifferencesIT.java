@@ -127,6 +127,27 @@ class ImportDifferencesIT extends ImportCase {
   }
 
   @Test
+  void whatAnEarlierImportHasBroughtIsNeverRemoved() throws Exception {
+    begin(Source.Api.S3);
+    put("only-copy", "null", OLD, "first");
+    copy("only-copy");
+    BucketImport first = service.imports().change(caller(), bucket, BucketImport.State.ENDED);
+    old.remove("only-copy", "null");
+    service
+        .imports()
+        .begin(
+            caller(),
+            bucket,
+            first.remote(),
+            first.account(),
+            first.bucket(),
+            BucketImport.State.COPYING);
+
+    assertThat(leftovers("only-copy", true)).containsExactly("null");
+    assertThat(s3("/only-copy")).isEqualTo("first");
+  }
+
+  @Test
   void removedVersionsAndMarkersGoUnlessTheyAreLocked() throws Exception {
     begin(Source.Api.S3, ListingAttributes.OBJECT_LOCK, "GOVERNANCE 1 DAYS");
     put("o", "null", OLD.minusSeconds(1), "zero");

@@ -159,6 +159,9 @@ public final class Imports {
       throws InterruptedException {
     ContainerInfo before = containers.known(bucket);
     Headers changes = record.settings();
+    if (BucketImport.of(before).isEmpty()) {
+      changes.set(ListingAttributes.FIRST_IMPORT, record.begun().internal());
+    }
     if (before.header(ListingAttributes.OPEN_AT_SOURCE) != null) {
       changes.set(ListingAttributes.OPEN_AT_SOURCE, record.readsThrough() ? "True" : "");
     } else if (record.readsThrough()

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ForeignClock;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.ListedVersion;
@@ -112,6 +113,14 @@ record LeftoverSearch(ClusterName local, boolean removes, Consumer<Leftover> fou
     VersionId id = VersionId.parse(row.version());
     if (held.isTouched() || !removes) {
       return new Leftover(row.shownVersion(), false, held.isTouched() ? TOUCHED : "");
+    }
+    // A copy does not name its source, and a remote's name can be given to another store.
+    if (!local
+        .of()
+        .begun()
+        .internal()
+        .equals(local.container().header(ListingAttributes.FIRST_IMPORT))) {
+      return new Leftover(row.shownVersion(), false, "An earlier import may have brought it.");
     }
     // With the copy's old date, the tombstone could be reclaimed before all replicas have it. The
     // clock of a copy lets the source write the name again, and the barrier lets clients win.
