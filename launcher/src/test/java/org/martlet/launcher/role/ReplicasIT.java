@@ -385,7 +385,7 @@ class ReplicasIT extends MirrorCase {
     forger = text -> text.replace("\"name\":\"p\"", "\"name\":\"o\"");
     assertThat(copy("p", "null").reason()).contains("another version with this id");
     assertThat(copy("p", service.foreignIds().resolve(in(source, "p"), "id-1")).reason())
-        .contains("old id");
+        .contains("another version with this id");
     assertThat(there("GET", "/o?versionId=id-1").body()).isEqualTo("one");
     assertThat(there("GET", "/o?versionId=null").body()).isEqualTo("zero");
   }
