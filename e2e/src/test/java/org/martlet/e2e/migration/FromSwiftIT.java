@@ -379,7 +379,9 @@ class FromSwiftIT {
 
     assertThat(operator.imports(RUN.split(" ")))
         .contains("No settings to change.")
-        .doesNotContain("differs");
+        .containsPattern("problems +0\n")
+        // The expirer here may have changed the hidden names by now.
+        .doesNotContainPattern("(?m)^(?!.*changed here: \\S+/hidden/).*differs");
 
     for (String path : List.of("/versions/o", "/versions/later", "/forms/plain", "/forms/posted")) {
       assertThat(seen(here, path)).isEqualTo(seen(there, path));
