@@ -2,6 +2,7 @@ package org.martlet.control.recon;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -90,11 +91,7 @@ public final class DiskUses {
     Path device = root.resolve(name);
     DiskUse.Place place = DiskUse.Place.UNKNOWN;
     try {
-      Path directory =
-          Files.isSymbolicLink(device) ? root.resolve(Files.readSymbolicLink(device)) : device;
-      place =
-          new DiskUse.Place(
-              directory.toAbsolutePath().normalize().toString(), false, Optional.empty());
+      place = placeOf(device);
       if (!check.isMounted(device)) {
         return DiskUse.notMounted(name, place);
       }
@@ -114,6 +111,17 @@ public final class DiskUses {
     } catch (IOException e) {
       return DiskUse.failed(name, String.valueOf(e), place);
     }
+  }
+
+  /// Unknown if its entry is gone, which may have been a link.
+  private DiskUse.Place placeOf(Path device) throws IOException {
+    if (Files.notExists(device, LinkOption.NOFOLLOW_LINKS)) {
+      return DiskUse.Place.UNKNOWN;
+    }
+    Path directory =
+        Files.isSymbolicLink(device) ? root.resolve(Files.readSymbolicLink(device)) : device;
+    return new DiskUse.Place(
+        directory.toAbsolutePath().normalize().toString(), false, Optional.empty());
   }
 
   private Optional<NodeReport.FastDrive> fastDrive(Path device) {

@@ -48,6 +48,12 @@ final class DiskUsesTest {
   }
 
   @Test
+  void doesNotTakeTheNameOfARemovedLinkForTheDisksDirectory() {
+    DiskUse use = uses(device -> false, Duration.ofSeconds(60), "d1").measure().join().getFirst();
+    assertThat(use.place()).isEqualTo(DiskUse.Place.UNKNOWN);
+  }
+
+  @Test
   void tellsAFaultInPlaceOfWhetherItIsMounted() {
     DiskUses uses =
         uses(
