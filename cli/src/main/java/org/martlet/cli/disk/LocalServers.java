@@ -72,7 +72,8 @@ record LocalServers(NodeClient client) {
     if (device.state().equals("opening")) {
       return new State.Opening();
     }
-    return device.serves()
+    // Its objects count while its listings are rebuilt, which may need the other disks.
+    return device.serves() || device.state().equals(DevicesReport.Device.REBUILDING)
         ? new State.Served()
         : new State.NotServed(Objects.requireNonNullElse(device.reason(), device.state()));
   }
