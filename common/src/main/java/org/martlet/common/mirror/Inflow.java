@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -64,5 +65,17 @@ public record Inflow(String bucketId, String mirror, Timestamp begun) {
     return Optional.ofNullable(settings.apply(progressName()))
         .map(Timestamp::parse)
         .orElse(Timestamp.ZERO);
+  }
+
+  /// The name of the setting with how far the source's own sources are.
+  public String upstreamName() {
+    return progressName() + "-Upstream";
+  }
+
+  /// The source, and in a chain those before it.
+  public Stream<Upstream> upstream(Function<String, @Nullable String> settings) {
+    return Stream.concat(
+        Stream.of(new Upstream(completeUntil(settings), List.of(bucketId))),
+        Stream.ofNullable(settings.apply(upstreamName())).map(Upstream::parse));
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.jobs.mirror;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -12,6 +13,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingPager;
@@ -104,13 +106,13 @@ record ClusterSides(StorageService service, Mirroring mirroring) implements Side
 
   @Override
   public void probe(ObjectPath bucket, Mirror mirror) throws SourceFault, InterruptedException {
-    hold(bucket, mirror, Timestamp.ZERO);
+    hold(bucket, mirror, Timestamp.ZERO, Optional.empty());
   }
 
   @Override
-  public void hold(ObjectPath bucket, Mirror mirror, Timestamp since)
+  public void hold(ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
       throws SourceFault, InterruptedException {
-    mirroring.to(mirror).hold(caller(), bucket, mirror, since);
+    mirroring.to(mirror).hold(caller(), bucket, mirror, since, upstream);
   }
 
   @Override

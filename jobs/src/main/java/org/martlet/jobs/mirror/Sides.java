@@ -1,9 +1,11 @@
 package org.martlet.jobs.mirror;
 
 import java.util.List;
+import java.util.Optional;
 import org.martlet.clusterclient.backend.MirrorBacklogs;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
@@ -43,7 +45,7 @@ interface Sides {
   void probe(ObjectPath bucket, Mirror mirror) throws SourceFault, InterruptedException;
 
   /// Moves the hold at the destination.
-  void hold(ObjectPath bucket, Mirror mirror, Timestamp since)
+  void hold(ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
       throws SourceFault, InterruptedException;
 
   /// Moves the hold here, and [Mirror#completeUntil].

@@ -4,8 +4,10 @@ import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
 import org.martlet.storageservice.container.BucketImport;
@@ -39,16 +41,7 @@ record WalkPlan(
       String gaps,
       boolean repairs,
       boolean hasUnlistedRefusals) {
-    List<Timestamp> upstream =
-        Stream.concat(
-                bucket.mirrors().inflows().stream()
-                    .filter(inflow -> !inflow.bucketId().equals(mirror.targetId()))
-                    .map(inflow -> inflow.completeUntil(bucket::header)),
-                BucketImport.of(bucket)
-                    .filter(BucketImport::needsTombstones)
-                    .map(open -> Timestamp.ZERO)
-                    .stream())
-            .toList();
+    List<Upstream> upstream = upstream(mirror, bucket);
     Timestamp latest =
         mirror.rules().stream().anyMatch(rule -> rule.awaitsRemovals(now))
             ? Timestamp.ZERO
@@ -64,11 +57,35 @@ record WalkPlan(
         gaps,
         repairs,
         isDeep ? Timestamp.ZERO : mirror.completeUntil(),
-        upstream.stream().reduce(latest, Comparators::min));
+        upstream.stream().map(Upstream::completeUntil).reduce(latest, Comparators::min));
   }
 
-  /// What the destination is told. With [#until], mirrors that form a circle would wait for each
-  /// other.
+  /// What comes from the destination, or through it, need not go there.
+  private static List<Upstream> upstream(Mirror mirror, ContainerInfo bucket) {
+    return Stream.concat(
+            bucket.mirrors().inflows().stream()
+                .filter(inflow -> !inflow.bucketId().equals(mirror.targetId()))
+                .flatMap(inflow -> inflow.upstream(bucket::header))
+                .filter(before -> !before.buckets().contains(mirror.targetId())),
+            BucketImport.of(bucket)
+                .filter(BucketImport::needsTombstones)
+                .map(open -> new Upstream(Timestamp.ZERO, List.of()))
+                .stream())
+        .toList();
+  }
+
+  /// What the next mirror of a chain has to wait for.
+  Optional<Upstream> chain(ContainerInfo bucket) {
+    List<Upstream> upstream = upstream(mirror, bucket);
+    List<String> ids =
+        upstream.stream().flatMap(before -> before.buckets().stream()).distinct().toList();
+    return upstream.isEmpty() || ids.size() > Upstream.MAX_BUCKETS
+        ? Optional.empty()
+        : Optional.of(new Upstream(until, ids));
+  }
+
+  /// From where the destination keeps its tombstones. With [#until], mirrors that form a circle
+  /// would wait for each other.
   Timestamp ownUntil() {
     return Timestamp.of(started.minus(LATE_CLOCKS));
   }

@@ -18,6 +18,7 @@ import org.martlet.jobs.Rounds;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.mirror.WalkProgress.Phase;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.mirror.Surplus;
 
@@ -243,16 +244,15 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     if (!progress.findings().isEmpty()) {
       throw failed(progress.findings());
     }
+    ContainerInfo bucket = tools.sides().settings(tools.bucket());
     Mirror present =
-        tools
-            .sides()
-            .settings(tools.bucket())
+        bucket
             .mirrors()
             .find(plan.mirror().id())
             .filter(found -> !found.broken() && plan.isFor(found))
             .orElse(null);
     if (present != null) {
-      tools.sides().hold(tools.bucket(), present, plan.ownUntil());
+      tools.sides().hold(tools.bucket(), present, plan.ownUntil(), plan.chain(bucket));
       if (plan.until().isAfter(present.completeUntil())) {
         tools.sides().advance(tools.bucket(), present, plan.until());
       }

@@ -16,6 +16,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.mirror.MirrorSettings;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
 import org.martlet.common.model.Timestamp;
@@ -42,6 +43,7 @@ final class MemorySides implements Sides {
   final List<Listed> listed = new ArrayList<>();
   volatile Predicate<String> isDownAt = name -> false;
   volatile Timestamp heldThere = Timestamp.ZERO;
+  volatile Optional<Upstream> toldOfChain = Optional.empty();
   volatile boolean isReleased;
   volatile boolean isForgotten;
   volatile Optional<Instant> oldestQueued = Optional.empty();
@@ -122,9 +124,11 @@ final class MemorySides implements Sides {
   }
 
   @Override
-  public void hold(ObjectPath bucket, Mirror mirror, Timestamp since) throws SourceFault {
+  public void hold(ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
+      throws SourceFault {
     reach("");
     heldThere = since;
+    toldOfChain = upstream;
   }
 
   @Override

@@ -42,6 +42,7 @@ import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorSettings;
 import org.martlet.common.mirror.MirrorTarget;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -398,8 +399,17 @@ class ImportedRecordsIT extends NodeCase {
     Inflow inflow = new Inflow("1".repeat(16), "2".repeat(16), begun);
     service.inflows().open(new ClusterCaller("open", begun.toInstant()), bucket, inflow);
     assertThat(horizonAfterReleases()).hasValue(begun.toInstant());
-    service.inflows().hold(caller(), bucket, inflow, walked);
-    service.inflows().hold(caller(), bucket, inflow, daysAgo(99));
+    service
+        .inflows()
+        .hold(
+            caller(), bucket, inflow, walked, Optional.of(new Upstream(Timestamp.ZERO, List.of())));
+    service.inflows().hold(caller(), bucket, inflow, daysAgo(99), Optional.empty());
+    assertThat(inflow.upstream(service.containers().known(bucket)::header))
+        .as("a chain holds the next mirror for a bounded time")
+        .map(
+            before ->
+                Duration.between(before.completeUntil().toInstant(), walked.toInstant()).toDays())
+        .containsExactly(0L, 100L);
     assertThat(horizonAfterReleases()).hasValue(walked.toInstant());
     service.inflows().end(caller(), bucket, inflow);
     assertThat(horizonAfterReleases()).isEmpty();

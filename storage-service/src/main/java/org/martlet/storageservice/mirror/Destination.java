@@ -1,6 +1,8 @@
 package org.martlet.storageservice.mirror;
 
+import java.util.Optional;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.remote.SourceFault;
@@ -22,7 +24,8 @@ public interface Destination {
   }
 
   /// Asks the destination to keep its tombstones from this clock on.
-  default void hold(Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since)
+  default void hold(
+      Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
       throws SourceFault, InterruptedException {}
 
   /// Tells the destination that the mirror has ended, or is broken.

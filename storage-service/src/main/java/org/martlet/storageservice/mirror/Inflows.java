@@ -5,8 +5,10 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Inflow;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
@@ -29,6 +31,7 @@ public record Inflows(Containers containers, Holds holds) {
   /// These bound the holds that a source can cause.
   private static final Duration LEAST_STEP = Duration.ofHours(1);
   private static final Duration LONGEST_WALK = Duration.ofDays(365);
+  private static final Duration LONGEST_UPSTREAM = Duration.ofDays(100);
 
   public List<Inflow> of(ObjectPath bucket) {
     return containers.known(bucket).mirrors().inflows();
@@ -61,26 +64,43 @@ public record Inflows(Containers containers, Holds holds) {
     }
     holds.mustBeRespected();
     holds.add(Hold.of(bucket, inflow, Timestamp.of(caller.at())));
-    containers.update(
-        caller, bucket, Headers.of(inflow.name(), inflow.text(), inflow.progressName(), ""));
+    containers.update(caller, bucket, cleared(inflow).set(inflow.name(), inflow.text()));
   }
 
   /// Keeps this cluster's tombstones from a clock on, which the source has chosen. It only moves
   /// forward, and not past the present.
-  public void hold(Caller caller, ObjectPath bucket, Inflow inflow, Timestamp since)
+  ///
+  /// @param upstream what the source itself waits for. The bucket's own mirrors wait for it, too
+  public void hold(
+      Caller caller, ObjectPath bucket, Inflow inflow, Timestamp since, Optional<Upstream> upstream)
       throws InterruptedException {
     Timestamp until = Comparators.min(since, Timestamp.of(caller.at()));
     Timestamp known = inflow.completeUntil(containers.known(bucket)::header);
     if (until.toInstant().isAfter(known.toInstant().plus(LEAST_STEP))
         && until.toInstant().isAfter(caller.at().minus(LONGEST_WALK))) {
       holds.add(Hold.of(bucket, inflow, until));
-      containers.update(caller, bucket, Headers.of(inflow.progressName(), until.internal()));
+      Timestamp earliest = Timestamp.of(until.toInstant().minus(LONGEST_UPSTREAM));
+      String chain =
+          upstream
+              .map(
+                  told ->
+                      new Upstream(Timestamp.max(told.completeUntil(), earliest), told.buckets())
+                          .text())
+              .orElse("");
+      containers.update(
+          caller,
+          bucket,
+          Headers.of(inflow.progressName(), until.internal(), inflow.upstreamName(), chain));
     }
   }
 
   /// Refuses further copies of a mirror.
   public void end(Caller caller, ObjectPath bucket, Inflow inflow) throws InterruptedException {
-    containers.update(caller, bucket, Headers.of(inflow.name(), "", inflow.progressName(), ""));
+    containers.update(caller, bucket, cleared(inflow));
+  }
+
+  private static Headers cleared(Inflow inflow) {
+    return Headers.of(inflow.name(), "", inflow.progressName(), "", inflow.upstreamName(), "");
   }
 
   /// Decides whether sources may remove versions here, and weaken locks. No source can ask for

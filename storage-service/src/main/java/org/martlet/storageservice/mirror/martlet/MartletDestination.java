@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.VersionId;
@@ -56,9 +57,18 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
   }
 
   @Override
-  public void hold(Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since)
+  public void hold(
+      Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
       throws SourceFault, InterruptedException {
-    tell(caller, bucket, mirror, new Message.Hold(since));
+    try {
+      tell(caller, bucket, mirror, new Message.Hold(since, upstream));
+    } catch (SourceFault fault) {
+      if (upstream.isEmpty() || fault.kind() == SourceFault.Kind.UNAVAILABLE) {
+        throw fault;
+      }
+      // An earlier release knows no chains.
+      hold(caller, bucket, mirror, since, Optional.empty());
+    }
   }
 
   @Override

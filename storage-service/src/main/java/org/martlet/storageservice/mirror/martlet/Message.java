@@ -1,10 +1,13 @@
 package org.martlet.storageservice.mirror.martlet;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.Timestamp;
 import org.martlet.storageservice.mirror.martlet.Message.Versions;
 
@@ -37,7 +40,10 @@ record Message(String mirror, String account, String bucket, Ask ask) {
   /// @param locks whether the source has Object Lock
   record Open(String bucketId, Timestamp begun, String expected, boolean locks) implements Ask {}
 
-  record Hold(Timestamp since) implements Ask {}
+  /// @param upstream only in a chain. Earlier releases do not understand it
+  record Hold(
+      Timestamp since, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Upstream> upstream)
+      implements Ask {}
 
   record Release() implements Ask {}
 

@@ -159,7 +159,8 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
       return switch (admission.message().ask()) {
         case Message.Open open -> open(open);
         case Message.Hold hold -> {
-          receiver.inflows.hold(new FollowUp(caller), admission.bucket(), own(), hold.since());
+          receiver.inflows.hold(
+              new FollowUp(caller), admission.bucket(), own(), hold.since(), hold.upstream());
           yield Receipt.SAME;
         }
         case Message.Release release -> release();
