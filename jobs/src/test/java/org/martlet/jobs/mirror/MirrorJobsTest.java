@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.json.Golden;
 import org.martlet.common.mirror.Inflow;
@@ -27,6 +28,7 @@ import org.martlet.common.mirror.MirrorSettings;
 import org.martlet.common.mirror.MirrorStatus;
 import org.martlet.common.mirror.MirrorStatus.MirrorState;
 import org.martlet.common.mirror.MirrorTarget;
+import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.runtime.Timing;
@@ -196,6 +198,51 @@ class MirrorJobsTest {
     assertThat(sides.heldThere).as("a circle goes on").isEqualTo(daysAgo(2));
     sides.row("late", TOMBSTONE, daysAgo(60).toInstant());
     assertThat(after(7)).contains("late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theFirstMirrorOfAChainHoldsAllOthersButACircleGoesOn(boolean isCircle) throws Exception {
+    Inflow second = new Inflow("3".repeat(16), "4".repeat(16), daysAgo(50));
+    String first = isCircle ? sides.mirror().targetId() : "5".repeat(16);
+    sides
+        .settings
+        .set(second.name(), second.text())
+        .set(second.progressName(), daysAgo(3).internal())
+        .set(second.upstreamName(), new Upstream(daysAgo(40), List.of(first)).text());
+    after(0);
+    Upstream expected =
+        isCircle
+            ? new Upstream(daysAgo(3), List.of(second.bucketId()))
+            : new Upstream(daysAgo(40), List.of(second.bucketId(), first));
+    assertThat(sides.mirror().completeUntil()).isEqualTo(expected.completeUntil());
+    assertThat(sides.toldOfChain).hasValue(expected);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"S3", "SWIFT"})
+  void anotherStoreThatHasLostItsOldestObjectsIsNotInSync(MirrorTarget.Kind kind) throws Exception {
+    sendTo(kind);
+    after(0);
+    sides.sent.remove("a");
+    new Probes(sides, store).askBriefly(BUCKET);
+    assertThat(status().state())
+        .as("one may have been deleted there")
+        .isEqualTo(MirrorState.IN_SYNC);
+
+    sides.sent.clear();
+    sides.oldestQueued = Optional.of(now);
+    new Probes(sides, store).askBriefly(BUCKET);
+    sides.oldestQueued = Optional.empty();
+    assertThat(store.refusals().of(sides.mirror()).listed())
+        .as("they may be on their way")
+        .isEmpty();
+
+    assertThat(status().state()).isEqualTo(MirrorState.INCOMPLETE);
+    assertThat(status().refused()).map(MirrorFinding::name).containsExactly("a", "b");
+    sides.store(sides.mirror().withProgress(1, false, Timestamp.ZERO));
+    after(0);
+    assertThat(status().state()).isEqualTo(MirrorState.IN_SYNC);
   }
 
   @Test

@@ -40,6 +40,7 @@ final class ImitatedS3 implements AutoCloseable {
 
   volatile boolean keepsVersions = true;
   volatile boolean garblesListings;
+  volatile String serverName = "imitation";
 
   private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
   private final NavigableMap<String, List<Stored>> names = new TreeMap<>();
@@ -57,6 +58,10 @@ final class ImitatedS3 implements AutoCloseable {
   /// Newest first.
   synchronized List<Stored> versions(String name) {
     return List.copyOf(names.getOrDefault(name, List.of()));
+  }
+
+  synchronized void empty() {
+    names.clear();
   }
 
   synchronized Stored put(String name, String text, Map<String, String> headers) {
@@ -90,6 +95,7 @@ final class ImitatedS3 implements AutoCloseable {
     answer.headers.forEach(exchange.getResponseHeaders()::set);
     exchange.getResponseHeaders().set("Content-Length", Integer.toString(bytes.length));
     exchange.getResponseHeaders().set("Connection", "close");
+    exchange.getResponseHeaders().set("Server", serverName);
     boolean hasBody = !call.method.equals("HEAD") && bytes.length > 0;
     exchange.sendResponseHeaders(answer.status, hasBody ? bytes.length : -1);
     if (hasBody) {

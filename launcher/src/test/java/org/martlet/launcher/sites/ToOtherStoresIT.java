@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.cli.mirror.MirrorCommand;
 
 /// Replicates to stores that refuse, ignore or change a part of what they get.
@@ -103,6 +105,57 @@ class ToOtherStoresIT {
         .contains("/n, version", "denied: At the destination", "long, version")
         .doesNotContain("z, version");
     assertThat(there.versions("n")).hasSize(1);
+  }
+
+  @Test
+  void aPolicyThatDemandsEncryptionStopsOnlyObjectsInTheClear() {
+    here.versioned(bucket);
+    String encryption = "x-amz-server-side-encryption";
+    fail(
+        "403 AccessDenied",
+        call ->
+            (call.query().containsKey("uploads")
+                    || (call.method().equals("PUT") && call.query().isEmpty()))
+                && !call.headers().containsKey(encryption));
+    put("a//b", "text", encryption, "AES256");
+    put("clear", "text");
+    put("z", "text", encryption, "AES256");
+
+    assertThat(replicate(1)).contains("clear, version").doesNotContain("stuck", "a//b");
+    assertThat(there.versions("a//b")).hasSize(1);
+    assertThat(there.versions("z")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"r, r/hidden, The destination serves it", "r/hidden, r, It has arrived"})
+  void whatMinioDoesNotListIsNotInSync(String first, String second, String reason)
+      throws Exception {
+    there.serverName = "MinIO";
+    here.addRemote(bucket, there.url(), here.key);
+    here.versioned(bucket);
+    put(first, "text");
+    assertThat(replicate(0)).contains("in sync");
+    put(second, "text");
+
+    String status = "status " + bucket + " --wait";
+    assertThat(here.run(1, new MirrorCommand(), status)).contains(second + ", version", reason);
+    here.run(0, new MirrorCommand(), "retry " + bucket);
+    assertThat(here.run(1, new MirrorCommand(), status)).contains("incomplete", reason);
+    assertThat(there.versions(second)).hasSize(1);
+  }
+
+  @Test
+  void aBucketThatIsMadeAgainIsNotInSyncUntilAResync() {
+    here.versioned(bucket);
+    put("a", "text");
+    replicate(0);
+    there.empty();
+
+    String status = "status " + bucket + " --wait";
+    assertThat(here.run(1, new MirrorCommand(), status)).contains("incomplete", "made again");
+    here.run(0, new MirrorCommand(), "resync " + bucket + " --yes");
+    assertThat(here.run(0, new MirrorCommand(), status)).contains("in sync");
+    assertThat(there.versions("a")).hasSize(1);
   }
 
   @Test

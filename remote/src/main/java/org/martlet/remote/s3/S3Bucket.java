@@ -95,8 +95,7 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
   public record Trial(String name, boolean isEncrypted) {}
 
   /// Uploads a part of one byte, and aborts the upload, so no client sees anything.
-  @CanIgnoreReturnValue
-  public Trial trial(String name, Headers attributes) throws SourceFault {
+  private Trial trial(String name, Headers attributes) throws SourceFault {
     Reply begun = begun(name, attributes);
     String upload = fieldOf(begun, "UploadId");
     byte[] part = {0};
@@ -117,16 +116,46 @@ public record S3Bucket(S3Writes writes, RemoteKind kind, String bucket, String o
     }
   }
 
+  /// A trial in the clear, or else an encrypted one, which the bucket's policy may demand.
+  ///
+  /// @param kmsKey that encrypted uploads name; may be empty
+  @CanIgnoreReturnValue
+  public Trial anyTrial(String name, String kmsKey) throws SourceFault {
+    try {
+      return trial(name, new Headers());
+    } catch (SourceFault denied) {
+      if (!denied.isRejection()) {
+        throw denied;
+      }
+      try {
+        return trial(name, encryption(kmsKey));
+      } catch (ObjectRefusal unencrypting) {
+        throw denied;
+      }
+    }
+  }
+
+  /// The headers of an encrypted upload.
+  ///
+  /// @param kmsKey empty for the store's own key
+  public static Headers encryption(String kmsKey) {
+    return kmsKey.isEmpty()
+        ? Headers.of(ENCRYPTION, "AES256")
+        : Headers.of(ENCRYPTION, "aws:kms", ENCRYPTION + "-aws-kms-key-id", kmsKey);
+  }
+
   /// Returns unless the store would take this name for another, as MinIO and Garage take `/a` for
   /// `a`. It asks only about names that are no clean paths.
-  public void mustTellApart(String name) throws SourceFault {
+  ///
+  /// @param kmsKey see [#anyTrial]
+  public void mustTellApart(String name, String kmsKey) throws SourceFault {
     boolean isUnclean = S3Source.UNCLEAN.matcher("/" + name).find();
     if (kind == RemoteKind.SEAWEEDFS && (isUnclean || name.endsWith("/"))) {
       throw new ObjectRefusal(
           "SeaweedFS would take this name for a directory, or for another name.");
     }
     if (isUnclean) {
-      String stored = trial(name, new Headers()).name();
+      String stored = anyTrial(name, kmsKey).name();
       if (!stored.equals(name) && !PercentCoding.decodeLeniently(stored).equals(name)) {
         throw new ObjectRefusal("The destination would take this name for another one.");
       }

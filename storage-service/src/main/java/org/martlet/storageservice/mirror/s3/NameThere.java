@@ -31,5 +31,8 @@ interface NameThere {
   /// Whether listings show the current object.
   boolean isListed() throws SourceFault;
 
+  /// Returns unless listings lack this name, or others because of it.
+  void mustList() throws SourceFault, InterruptedException;
+
   void hide() throws SourceFault;
 }

@@ -170,6 +170,27 @@ record RemoteName(
         .anyMatch(listed -> listed.name().equals(name));
   }
 
+  /// MinIO does not list `a/b` beside `a`.
+  @Override
+  public void mustList() throws SourceFault, InterruptedException {
+    if (!source.isMinio() || name.endsWith("/")) {
+      return;
+    }
+    if (name.contains("/") && isHidden()) {
+      throw new ObjectRefusal("The destination serves it, but does not list it.");
+    }
+    Optional<String> below = from.firstBelow();
+    if (below.isPresent()
+        && new RemoteName(source, bucket, below.get(), keepsVersions, from).isHidden()) {
+      throw new ObjectRefusal(
+          "It has arrived, but the destination no longer lists the names below it.");
+    }
+  }
+
+  private boolean isHidden() throws SourceFault {
+    return !isListed() && look(Optional.empty()).isPresent() && !isListed();
+  }
+
   private static boolean lacksHold(SourceVersion copy, Outgoing version) {
     return version.isHeld() && !((SourceVersion.S3) copy.details()).legalHold();
   }

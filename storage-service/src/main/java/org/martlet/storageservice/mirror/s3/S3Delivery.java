@@ -19,7 +19,8 @@ import org.martlet.storageservice.mirror.Subject;
 /// Sends or compares one subject. It looks for a copy before it uploads one. After its last write,
 /// it checks which version is current at the destination, so senders need no order.
 ///
-/// - Cost: a new version takes a listing, a PUT and a HEAD. Tags or protection take a few more.
+/// - Cost: a new version takes a listing, a PUT and a HEAD. Tags or protection take a few more,
+///   and MinIO a listing on each side.
 /// - Threads: one; blocks.
 final class S3Delivery {
   private static final int ROUNDS = 4;
@@ -121,9 +122,10 @@ final class S3Delivery {
   }
 
   /// A store may take an upload, and drop its tags or its protection.
-  private SentNote.Result confirm(Outgoing version, String id) throws SourceFault {
+  private SentNote.Result confirm(Outgoing version, String id)
+      throws SourceFault, InterruptedException {
     if (version.tags().isEmpty() && !version.isLocked() && !version.isEncrypted()) {
-      return SentNote.Result.SENT;
+      return listed();
     }
     return adopt(
         version,
@@ -133,17 +135,31 @@ final class S3Delivery {
             .orElseThrow(S3Delivery::changed));
   }
 
-  private SentNote.Result adopt(Outgoing version, SourceVersion copy) throws SourceFault {
+  private SentNote.Result adopt(Outgoing version, SourceVersion copy)
+      throws SourceFault, InterruptedException {
     try {
       if (there.isBehind(copy, version)) {
         there.catchUp(copy, version);
         sent = Sent.changed(sent.bytes());
       }
+      return listed();
+    } catch (ObjectRefusal refused) {
+      return partly(refused);
+    }
+  }
+
+  private SentNote.Result listed() throws SourceFault, InterruptedException {
+    try {
+      there.mustList();
       return SentNote.Result.SENT;
     } catch (ObjectRefusal refused) {
-      keep(refused);
-      return SentNote.Result.PARTLY;
+      return partly(refused);
     }
+  }
+
+  private SentNote.Result partly(ObjectRefusal refused) {
+    keep(refused);
+    return SentNote.Result.PARTLY;
   }
 
   private void settle() throws SourceFault, InterruptedException {

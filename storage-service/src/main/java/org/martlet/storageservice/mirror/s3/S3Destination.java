@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorTarget;
@@ -106,7 +105,7 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
   private Sent sendOnce(Caller caller, Subject subject) throws SourceFault, InterruptedException {
     S3Delivery delivery = delivery(caller, subject);
     try {
-      bucket(subject.mirror().target()).mustTellApart(subject.name());
+      bucket(subject.mirror().target()).mustTellApart(subject.name(), kmsKey(subject));
     } catch (ObjectRefusal ofName) {
       return delivery.hasBody() ? delivery.refuse(ofName) : Sent.NOTHING;
     }
@@ -116,7 +115,7 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
   /// Tells one object's fault from an outage, by all kinds of requests that a new version takes.
   private boolean takesOthers(Subject subject) {
     try {
-      bucket(subject.mirror().target()).trial(otherName(subject), new Headers());
+      bucket(subject.mirror().target()).anyTrial(otherName(subject), kmsKey(subject));
     } catch (SourceFault | ObjectRefusal outage) {
       return false;
     }
@@ -134,6 +133,14 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
     } catch (SourceFault fault) {
       return fault.kind() == SourceFault.Kind.NO_SUCH_KEY;
     }
+  }
+
+  private static String kmsKey(Subject subject) {
+    return subject.mirror().rules().stream()
+        .map(MirrorRule::kmsKey)
+        .filter(key -> !key.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /// The key's rights may end with the rule's prefix.
@@ -154,7 +161,7 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
   public Compared compare(Caller caller, Subject subject) throws SourceFault, InterruptedException {
     S3Delivery delivery = delivery(caller, subject);
     try {
-      bucket(subject.mirror().target()).mustTellApart(subject.name());
+      bucket(subject.mirror().target()).mustTellApart(subject.name(), kmsKey(subject));
       return delivery.compare();
     } catch (ObjectRefusal ofName) {
       return delivery.hasBody()

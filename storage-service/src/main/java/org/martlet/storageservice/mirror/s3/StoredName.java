@@ -91,6 +91,20 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
         .toList();
   }
 
+  /// The first object whose name continues this one with a slash.
+  Optional<String> firstBelow() throws InterruptedException {
+    List<S3Row> rows = new ArrayList<>();
+    records
+        .containers()
+        .versionRows(
+            records.caller(),
+            UploadNames.bucketOf(records.path()),
+            ListingPart.first(NEWEST).withPrefix(records.path().object() + "/"),
+            "")
+        .read(rows::add);
+    return rows.stream().filter(row -> !row.isDeletion()).map(S3Row::name).findFirst();
+  }
+
   @Override
   public Outgoing describe(ObjectHead head, MirrorRule rule) throws InterruptedException {
     VersionContent content = content(head);
@@ -183,18 +197,11 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
   }
 
   private static Headers storage(VersionContent content, boolean isSealed, MirrorRule rule) {
-    Headers headers = new Headers();
-    if (!rule.storageClass().isEmpty()) {
-      headers.set("x-amz-storage-class", rule.storageClass());
-    }
-    if (content.sealing() == VersionContent.Sealing.KMS && !rule.kmsKey().isEmpty()) {
-      headers
-          .set(S3Bucket.ENCRYPTION, "aws:kms")
-          .set("x-amz-server-side-encryption-aws-kms-key-id", rule.kmsKey());
-    } else if (isSealed) {
-      headers.set(S3Bucket.ENCRYPTION, "AES256");
-    }
-    return headers;
+    boolean hasKms = content.sealing() == VersionContent.Sealing.KMS;
+    Headers headers = isSealed ? S3Bucket.encryption(hasKms ? rule.kmsKey() : "") : new Headers();
+    return rule.storageClass().isEmpty()
+        ? headers
+        : headers.set("x-amz-storage-class", rule.storageClass());
   }
 
   private static Optional<Map.Entry<String, String>> checksum(VersionContent content) {

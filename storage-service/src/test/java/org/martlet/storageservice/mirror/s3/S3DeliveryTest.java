@@ -404,6 +404,9 @@ class S3DeliveryTest {
       }
 
       @Override
+      public void mustList() {}
+
+      @Override
       public void hide() throws SourceFault {
         request(() -> add(Optional.empty()));
       }
