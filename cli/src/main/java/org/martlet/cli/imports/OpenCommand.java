@@ -3,15 +3,19 @@ package org.martlet.cli.imports;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.martlet.cli.declare.SourcePlan;
 import org.martlet.cli.terminal.Confirmation;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.jobs.imports.BucketPair;
 import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.jobs.imports.Limits;
 import org.martlet.jobs.imports.Purpose;
+import org.martlet.jobs.imports.RemoteImport;
 import org.martlet.jobs.imports.Selection;
 import org.martlet.storageservice.container.BucketImport;
 import picocli.CommandLine.Command;
@@ -31,8 +35,18 @@ abstract class OpenCommand extends ImportSubcommand {
   private boolean yes;
 
   /// @return the buckets; empty if none was opened, or is to be repaired
-  final Optional<Selection> open(ImportApi api, boolean attach, PrintWriter out) throws Refused {
+  final Optional<Selection> open(ImportApi api, boolean attach, boolean removes, PrintWriter out)
+      throws Refused {
     SourcePlan plan = SourcePlan.read(api.proxy(), api.remote(), options);
+    List<SourcePlan.Pair> ended = attach ? List.of() : plan.ended();
+    List<Selection> each =
+        Stream.concat(plan.buckets().stream(), ended.stream())
+            .map(pair -> new Selection(pair.account(), List.of(pair.bucket())))
+            .toList();
+    Optional<Selection> all = each.stream().reduce(Selection::and);
+    if (removes && all.isPresent()) {
+      mustReachNoOther(api, all.get(), Set.copyOf(each));
+    }
     plan.show(out, err());
     out.flush();
     err().flush();
@@ -46,13 +60,24 @@ abstract class OpenCommand extends ImportSubcommand {
     if (plan.buckets().isEmpty()) {
       out.println("There is no bucket to import.");
     }
-    List<SourcePlan.Pair> ended = attach ? List.of() : plan.ended();
     api.open(
         pairs(plan.buckets()), attach ? BucketImport.State.ATTACHED : BucketImport.State.COPYING);
     api.open(pairs(ended), BucketImport.State.ENDED);
-    return Stream.concat(plan.buckets().stream(), ended.stream())
-        .map(pair -> new Selection(pair.account(), List.of(pair.bucket())))
-        .reduce(Selection::and);
+    return all;
+  }
+
+  /// A selection of many buckets, or of several accounts, can have more than was planned.
+  private static void mustReachNoOther(ImportApi api, Selection all, Set<Selection> planned)
+      throws Refused {
+    for (RemoteImport.OpenBucket open : api.buckets()) {
+      var one = new Selection(open.names().account(), List.of(open.names().bucket()));
+      if (all.covers(one) && !planned.contains(one)) {
+        throw new UserMistake(
+            Sheet.shown(
+                "--remove-leftovers would also act on %s/%s, which is open but not in this plan: finish its import first, or name up to %d buckets of one account with --bucket"
+                    .formatted(one.account(), open.names().bucket(), Selection.MAX_BUCKETS)));
+      }
+    }
   }
 
   private static List<BucketPair> pairs(List<SourcePlan.Pair> planned) {
@@ -81,13 +106,13 @@ abstract class OpenCommand extends ImportSubcommand {
     @Option(
         names = "--remove-leftovers",
         description =
-            "Remove for good the copies of what the source has removed, unless a client has changed them here.")
+            "Remove for good the copies of what the source has removed, unless a client has changed them here. From Swift, current objects stay.")
     private boolean removes;
 
     @Override
     void run(ImportApi api, PrintWriter out) throws Refused {
       Limits.LimitChange given = limits.checked();
-      Optional<Selection> opened = open(api, false, out);
+      Optional<Selection> opened = open(api, false, removes, out);
       if (opened.isEmpty()) {
         return;
       }
@@ -125,7 +150,7 @@ abstract class OpenCommand extends ImportSubcommand {
   static final class AttachCommand extends OpenCommand {
     @Override
     void run(ImportApi api, PrintWriter out) throws Refused {
-      if (open(api, true, out).isPresent()) {
+      if (open(api, true, false, out).isPresent()) {
         out.println(
             "The buckets are attached. Send clients here, close the source to writers, and then run 'martlet import start "
                 + api.remote()

@@ -21,7 +21,7 @@ public record Selection(@OrEmpty String account, @OrEmpty List<String> buckets) 
     return covers(of(bucket));
   }
 
-  boolean covers(Selection other) {
+  public boolean covers(Selection other) {
     return (account.isEmpty() || account.equals(other.account))
         && (buckets.isEmpty() || (!other.buckets.isEmpty() && buckets.containsAll(other.buckets)));
   }
