@@ -53,7 +53,8 @@ final class ImportSheet {
     rows.put("altered", objects(tally.altered(), "with something that cannot be kept here"));
     rows.put("conflicts", objects(tally.conflicts(), "changed here and at the source"));
     rows.put("unserved", objects(tally.unserved(), "listed at the source but not served there"));
-    rows.put("leftovers", objects(tally.leftovers(), "deleted at the source but still here"));
+    rows.put(
+        "leftovers", objects(tally.leftovers(), "no longer listed at the source but still here"));
     rows.put("removed", objects(tally.removed(), "deleted at the source and now here"));
     rows.put("problems", Words.count(tally.problems()));
     Sheet sheet = new Sheet().section("Import from " + status.remote()).rows(rows);

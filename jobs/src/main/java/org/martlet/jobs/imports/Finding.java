@@ -28,7 +28,7 @@ public record Finding(Kind kind, String bucket, String name, String version, Str
     /// Swift lists it, but does not serve it. It may have expired, so it counts as no problem.
     @JsonProperty("unserved")
     UNSERVED,
-    /// The source has deleted it since it was copied. It stays, and counts as no problem.
+    /// The source no longer lists what was copied. It stays, and counts as no problem.
     @JsonProperty("leftover")
     LEFTOVER,
     /// It has arrived without something that cannot be kept here.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.remote.Source;
 import org.martlet.remote.SourceVersion;
@@ -172,6 +173,76 @@ class ImportDifferencesIT extends ImportCase {
     copy("gone");
     List.of("locked", "marker").forEach(id -> old.remove("gone", id));
     assertThat(leftovers("gone", true)).containsExactly("locked", "marker");
+  }
+
+  @Test
+  void aVersionThatAClientHasMadeCurrentStays() throws Exception {
+    begin(Source.Api.S3, ListingAttributes.VERSIONING, "true");
+    List<String> names = List.of("undeleted", "reverted", "chosen", "thinned");
+    for (String name : names) {
+      put(name, "zero", OLD.minusSeconds(1), "older");
+      put(name, "one", OLD, "wanted");
+      if (name.equals("undeleted")) {
+        old.putMarker(name, "two", OLD.plusSeconds(1));
+      } else if (!name.equals("thinned")) {
+        put(name, "two", OLD.plusSeconds(1), "unwanted");
+      }
+      copy(name);
+      List.of("zero", "one").forEach(id -> old.remove(name, id));
+    }
+    s3("DELETE", "/undeleted?versionId=two", "");
+    s3("DELETE", "/reverted?versionId=two", "");
+    send("PUT", bucket + "/chosen?version-id=one", "");
+    s3("DELETE", "/thinned?versionId=zero", "");
+
+    for (String name : names.subList(0, 3)) {
+      assertThat(leftovers(name, true)).as(name).containsExactly("zero removed", "one");
+      assertThat(s3("/" + name)).isEqualTo("wanted");
+    }
+    assertThat(leftovers("thinned", true)).containsExactly("one removed");
+  }
+
+  @Test
+  void fromSwiftNoCurrentObjectGoesSinceItMayBeASegment() throws Exception {
+    begin(Source.Api.SWIFT);
+    put("segments/1", "null", OLD, BODY);
+    put("large", "null", OLD, "").details =
+        swift(new SourceVersion.DynamicManifest(bucket.container() + "/segments/"));
+    for (String name : List.of("segments/1", "large")) {
+      copy(name);
+      old.remove(name, "null");
+    }
+    send("POST", bucket + "/large", "", "X-Object-Manifest", bucket.container() + "/segments/");
+
+    assertThat(leftovers("large", true)).containsExactly("null");
+    assertThat(leftovers("segments/1", true)).containsExactly("null");
+    assertThat(get(bucket + "/large")).isEqualTo(BODY);
+  }
+
+  @Test
+  void aCopyThatTheSourceServesButNoLongerListsIsNamed() throws Exception {
+    begin(Source.Api.S3);
+    put("img/1/thumb", "null", OLD, "first");
+    copy("img/1/thumb");
+    put("img/1/thumb", "null", OLD.plusSeconds(1), "second").unlisted = true;
+
+    assertThat(leftovers("img/1/thumb", true)).containsExactly("null");
+    assertThat(s3("/img/1/thumb")).isEqualTo("first");
+  }
+
+  @Test
+  void anAttachedImportThatBeginsAnewIsStillTheFirst() throws Exception {
+    begin(Source.Api.S3);
+    bucket = ObjectPath.container(bucket.account(), "attached");
+    send("PUT", bucket, "");
+    service.imports().begin(caller(), bucket, "remote", "", "old", BucketImport.State.ATTACHED);
+    service.imports().limit(caller(), bucket, Timestamp.of(Instant.now().plusSeconds(1)));
+    service.imports().change(caller(), bucket, BucketImport.State.STARTED);
+    put("o", "null", OLD, BODY);
+    copy("o");
+    old.remove("o", "null");
+
+    assertThat(leftovers("o", true)).containsExactly("null removed");
   }
 
   @Test

@@ -47,7 +47,7 @@ public final class Imports {
   }
 
   /// Opens a bucket for copies. If it is open for this source already, only `COPYING` gives way to
-  /// the new state.
+  /// the new state: a stopped import stays so.
   ///
   /// @param account Swift's account at the source; empty for S3
   /// @param name the bucket's name there
@@ -76,8 +76,7 @@ public final class Imports {
             "The bucket %s is being imported from %s of the remote %s. Finish that import first."
                 .formatted(bucket.container(), open.bucket(), open.remote()));
       }
-      open.mustNotBeStopped();
-      return open.readsThrough() || open.state() == state
+      return open.state() != BucketImport.State.COPYING || open.state() == state
           ? open
           : store(caller, bucket, open.in(state));
     }
@@ -159,7 +158,13 @@ public final class Imports {
       throws InterruptedException {
     ContainerInfo before = containers.known(bucket);
     Headers changes = record.settings();
-    if (BucketImport.of(before).isEmpty()) {
+    // An attached import has no copies, and may begin anew.
+    String first = before.header(ListingAttributes.FIRST_IMPORT);
+    if (BucketImport.of(before)
+        .map(
+            old ->
+                old.state() == BucketImport.State.ATTACHED && old.begun().internal().equals(first))
+        .orElse(true)) {
       changes.set(ListingAttributes.FIRST_IMPORT, record.begun().internal());
     }
     if (before.header(ListingAttributes.OPEN_AT_SOURCE) != null) {

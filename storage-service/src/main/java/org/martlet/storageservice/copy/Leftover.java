@@ -3,7 +3,7 @@ package org.martlet.storageservice.copy;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.remote.ListedVersion;
 
-/// A copy of a version or delete marker that the source has removed.
+/// A copy of a version or delete marker that the source no longer lists.
 ///
 /// @param id at the source
 /// @param detail why it stays, if that has a reason of its own; or empty

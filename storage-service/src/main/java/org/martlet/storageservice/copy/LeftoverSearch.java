@@ -5,11 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.ObjectRef;
@@ -18,6 +22,8 @@ import org.martlet.remote.SourceFault;
 import org.martlet.remote.VersionMarker;
 import org.martlet.remote.VersionPage;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.copy.LocalName.Held;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 
@@ -27,6 +33,9 @@ import org.martlet.storageservice.object.ForeignWrites.Slot;
 /// - Bound: the rows of [HistoryCopy#MAX_BATCH] versions.
 record LeftoverSearch(ClusterName local, boolean removes, Consumer<Leftover> found) {
   private static final String TOUCHED = "A client has changed it here.";
+  private static final String UNLISTED =
+      "The source still serves it, but does not list it, so it is not compared. If it has changed there, copy it with a client.";
+  private static final int PAGE = 1000;
 
   /// Rows are read before the source's listing, which thus has all that a rival has copied.
   void run() throws SourceFault, InterruptedException {
@@ -42,6 +51,9 @@ record LeftoverSearch(ClusterName local, boolean removes, Consumer<Leftover> fou
       Map<S3Row, Held> absent = absent(new LinkedHashMap<>(copies));
       for (S3Row row : absent.keySet()) {
         if (!row.isDeletion() && isServed(row)) {
+          if (!UnlistedNames.has(local)) {
+            found.accept(new Leftover(row.shownVersion(), false, UNLISTED));
+          }
           return;
         }
       }
@@ -109,10 +121,10 @@ record LeftoverSearch(ClusterName local, boolean removes, Consumer<Leftover> fou
     }
   }
 
-  private Leftover settle(S3Row row, Held held) throws InterruptedException {
-    VersionId id = VersionId.parse(row.version());
-    if (held.isTouched() || !removes) {
-      return new Leftover(row.shownVersion(), false, held.isTouched() ? TOUCHED : "");
+  /// Empty if only a lock can keep it.
+  private String reasonToStay(Held held) throws InterruptedException {
+    if (held.isTouched()) {
+      return TOUCHED;
     }
     // A copy does not name its source, and a remote's name can be given to another store.
     if (!local
@@ -120,7 +132,44 @@ record LeftoverSearch(ClusterName local, boolean removes, Consumer<Leftover> fou
         .begun()
         .internal()
         .equals(local.container().header(ListingAttributes.FIRST_IMPORT))) {
-      return new Leftover(row.shownVersion(), false, "An earlier import may have brought it.");
+      return "An earlier import may have brought it.";
+    }
+    Held current = local.current();
+    if (!current.clock().equals(held.clock())) {
+      return "";
+    }
+    // Nothing tells which manifests and links name an object, and those may be in any container.
+    if (held.isCopy() && local.source().api() == Source.Api.SWIFT) {
+      return "A large object or symlink here may need it.";
+    }
+    return current.isChosenByClient() || isUncovered(current)
+        ? "A client has made it current here."
+        : "";
+  }
+
+  /// Whether a client may have removed a version that would be current in its place.
+  private boolean isUncovered(Held current) throws InterruptedException {
+    ListingPart part = ListingPart.first(PAGE).withPrefix(name()).before(name() + '\1');
+    ObjectPath bucket = UploadNames.bucketOf(local.path());
+    List<RowClocks> rows =
+        local.cluster().containers().allRows(new FollowUp(local.caller()), bucket, part, "");
+    Predicate<RowClocks> mayBeAbove =
+        row ->
+            row.version().isNull()
+                || row.moment().isAfter(current.clock())
+                || current.chosenAt().ticks() > 0;
+    return (rows.size() == PAGE && mayBeAbove.test(rows.getLast()))
+        || rows.stream()
+            .filter(row -> row.kind() == RowClocks.Kind.TOMBSTONE && !ForeignClock.is(row.data()))
+            .filter(row -> row.data().isAfter(local.container().life()))
+            .anyMatch(mayBeAbove);
+  }
+
+  private Leftover settle(S3Row row, Held held) throws InterruptedException {
+    VersionId id = VersionId.parse(row.version());
+    String reason = reasonToStay(held);
+    if (!reason.isEmpty() || !removes) {
+      return new Leftover(row.shownVersion(), false, reason);
     }
     // With the copy's old date, the tombstone could be reclaimed before all replicas have it. The
     // clock of a copy lets the source write the name again, and the barrier lets clients win.

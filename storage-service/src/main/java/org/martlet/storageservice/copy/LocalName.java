@@ -33,6 +33,10 @@ interface LocalName {
           && (kind == Kind.TOMBSTONE || isTouched || !ForeignClock.is(clock));
     }
 
+    boolean isChosenByClient() {
+      return chosenAt.ticks() > 0 && !ForeignClock.is(chosenAt);
+    }
+
     /// Whether it is a body from the source, whatever a client has set on it.
     boolean isCopy() {
       return kind == Kind.BODY && ForeignClock.is(clock);

@@ -148,7 +148,7 @@ final class Placing {
 
   private void findCeiling() throws InterruptedException {
     Held current = local.current();
-    boolean isChosen = current.chosenAt().ticks() > 0 && !ForeignClock.is(current.chosenAt());
+    boolean isChosen = current.isChosenByClient();
     if (isChosen) {
       lower(current.chosenAt());
     }

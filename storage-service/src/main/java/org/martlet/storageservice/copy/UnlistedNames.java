@@ -55,13 +55,18 @@ public final class UnlistedNames {
     boolean isListed = isListed(source, of, name);
     if (!isListed) {
       pins.owners().add(of.floor().toString(), path);
-      pins.objects()
-          .write(
-              prefix(UploadNames.bucketOf(path), of) + Pins.hash(path, ""),
-              name.getBytes(UTF_8),
-              Optional.empty());
+      pins.objects().write(note(path, of), name.getBytes(UTF_8), Optional.empty());
     }
     known.put(List.of(of, isListed ? folder : name), true);
+  }
+
+  /// Whether [#each] visits this name.
+  static boolean has(ClusterName name) throws InterruptedException {
+    return name.cluster().pins().objects().read(note(name.path(), name.of())).isPresent();
+  }
+
+  private static String note(ObjectPath path, BucketImport of) {
+    return prefix(UploadNames.bucketOf(path), of) + Pins.hash(path, "");
   }
 
   public void each(ObjectPath bucket, BucketImport of, Visitor visitor)

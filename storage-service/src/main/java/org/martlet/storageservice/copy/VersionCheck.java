@@ -3,7 +3,6 @@ package org.martlet.storageservice.copy;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.Source;
@@ -91,7 +90,8 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
     if (isDeleted && placed.version().deleteMarker()) {
       return Comparison.EQUAL;
     }
-    String change = "A client has " + (isDeleted ? "deleted" : "replaced") + " it here";
+    String change =
+        isDeleted ? "It was deleted or has expired here" : "A client has replaced it here";
     return placed
             .version()
             .modified()
@@ -141,12 +141,11 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
     if (hasExpired || current.clock().equals(placed.held().clock())) {
       return Comparison.EQUAL;
     }
-    boolean isChosen = current.chosenAt().ticks() > 0 && !ForeignClock.is(current.chosenAt());
-    if (current.isOfClient() || isChosen) {
+    if (current.isOfClient() || current.isChosenByClient()) {
       return hiddenBy(current);
     }
     return new Comparison(
         Kind.DIFFERENT,
-        "It is current at the source, but not here. 'martlet import run --remove-leftovers' removes the versions that the source has removed.");
+        "It is current at the source, but not here. Delete the leftovers above it by their version ids. 'martlet import run --remove-leftovers' does that, unless the report says why they stay.");
   }
 }
