@@ -128,7 +128,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
     }
     return inflow.isPresent()
         ? !settings.getOr(inflow.get(), "").isEmpty()
-        : ListingAttributes.isOpenImport(settings.getOr(ListingAttributes.IMPORT, ""));
+        : ListingAttributes.isOpenImport(ListingAttributes.importIn(settings::get));
   }
 
   private static boolean isDue(ObjectHead head, long due) {

@@ -58,7 +58,7 @@ record RuledContainer(
               ? headers.getOr(ListingAttributes.LIFECYCLE, "")
               : "",
           headers.getOr(ListingAttributes.VERSIONING, ""),
-          headers.getOr(ListingAttributes.IMPORT, ""),
+          ListingAttributes.importIn(headers::get),
           MirrorSettings.read(headers::get));
     }
 
@@ -100,7 +100,7 @@ record RuledContainer(
     return new JudgedRemovals.Removal(version, judged, change, Optional.of(lease::remaining));
   }
 
-  /// Whether its rules rest, because versions may still arrive.
+  /// Whether its rules rest, because its import has not ended.
   boolean isImporting() {
     return ListingAttributes.isOpenImport(imported);
   }

@@ -180,7 +180,9 @@ final class JoinedListing<R> {
       }
       isKnown = reply.isSuccess();
       standing = Standing.of(reply.headers());
-      Optional.ofNullable(reply.headers().get(ListingAttributes.IMPORT)).ifPresent(imports::add);
+      Optional.of(ListingAttributes.importIn(reply.headers()::get))
+          .filter(record -> !record.isEmpty())
+          .ifPresent(imports::add);
       receives |= !Inflow.in(reply.headers()).isEmpty();
       hasSyncKey |= !reply.headers().getOr(ListingAttributes.SYNC_KEY, "").isEmpty();
       return page;

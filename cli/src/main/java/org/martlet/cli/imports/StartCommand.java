@@ -6,7 +6,6 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.jobs.imports.Limits;
 import org.martlet.jobs.imports.Selection;
 import org.martlet.proxyserver.jobs.ImportRequests;
-import org.martlet.storageservice.container.BucketImport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,7 +28,7 @@ final class StartCommand extends ImportSubcommand {
     Selection selection = buckets.checked(api);
     long started =
         api.all(ImportRequests.ALLOW_WRITES, selection).stream()
-            .filter(bucket -> bucket.state() != BucketImport.State.COPYING)
+            .filter(bucket -> bucket.state().readsThrough())
             .count();
     if (started == 0) {
       throw new Refused(

@@ -1,5 +1,8 @@
 package org.martlet.common.protocol;
 
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.FieldName;
 
 /// The names of the system metadata of containers and accounts. Each stays until a request replaces
@@ -136,8 +139,16 @@ public final class ListingAttributes {
     return FieldName.startsWith(name, CONTAINER) || FieldName.startsWith(name, ACCOUNT);
   }
 
-  /// Whether copies may still arrive in a container with this [#IMPORT]. An unknown state counts as
-  /// open.
+  /// The [#IMPORT] of these settings, or empty. A stopped one has that state here, though it is
+  /// stored as ended.
+  public static String importIn(Function<String, @Nullable String> settings) {
+    String record = Objects.requireNonNullElse(settings.apply(IMPORT), "");
+    String[] words = record.split(" ", -1);
+    boolean isStopped = words.length > 4 && words[4].equals(settings.apply(IMPORT_STOPPED));
+    return isStopped ? "STOPPED" + record.substring(words[0].length()) : record;
+  }
+
+  /// Whether an import with this record has yet to end. An unknown state counts as open.
   public static boolean isOpenImport(String record) {
     return !record.isEmpty() && !record.startsWith("ENDED ");
   }

@@ -9,6 +9,7 @@ import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
 import org.martlet.control.status.ClusterStatus.Level;
 import org.martlet.control.status.JobSurvey.Line;
+import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.hold.Hold;
 
 /// Paused and failed jobs. They are notes, since an operator may leave one for good, and a tenant
@@ -44,8 +45,8 @@ final class JobWarnings {
           "the import of %s from %s was stopped by hold_limit: what was not copied by then is missing here"
               .formatted(oldest.bucket(), oldest.holderName()),
           Remedy.anywhere(
-              "martlet import verify names what is missing. After the import's end, martlet import run --again copies that, and may bring back what was deleted here. To end it",
-              "martlet import cancel " + quoted(oldest.holderName())));
+              "martlet import verify names what is missing. After the import's end, martlet import run --again with this --bucket copies that, and may bring back what was deleted here. To end it",
+              BucketImport.cancelCommand(oldest.holderName(), oldest.bucket())));
     } else if (open.compareTo(health.importWarning()) > 0) {
       found.add(
           Problem.IMPORT_OPEN,

@@ -18,7 +18,6 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.jobs.Progress.Amount;
 import org.martlet.jobs.Run;
 import org.martlet.remote.Source;
-import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.copy.Depth;
 
@@ -209,9 +208,8 @@ final class RangeWork implements Run.Work<NameRange>, SourceWalk.Visitor {
   }
 
   @Override
-  public void refused(Position at, SourceFault fault) throws InterruptedException {
-    Finding finding =
-        new Finding(Finding.Kind.FAILED, at.bucket(), "", "", Obstacle.inWords(fault));
+  public void refused(Position at, String reason) throws InterruptedException {
+    Finding finding = new Finding(Finding.Kind.FAILED, at.bucket(), "", "", reason);
     add(CompletableFuture.completedFuture(new Step(at, Tally.of(finding), Optional.empty())));
   }
 

@@ -183,7 +183,7 @@ public final class RemoteImport {
   public OpenBuckets allowWrites(Selection selection, String after) throws InterruptedException {
     OpenBuckets page = buckets(selection, after);
     FewAtOnce.each(
-        page.buckets.stream().filter(bucket -> bucket.state != BucketImport.State.COPYING).toList(),
+        page.buckets.stream().filter(bucket -> bucket.state.readsThrough()).toList(),
         AT_ONCE,
         bucket -> sides.change(bucket.names.path(), BucketImport.State.STARTED));
     return page;

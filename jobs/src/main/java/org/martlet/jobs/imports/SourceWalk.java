@@ -34,9 +34,9 @@ record SourceWalk(
     /// The source has no further name in this bucket.
     default void leaves(Position last) throws InterruptedException {}
 
-    /// The source lacks the bucket, refuses to list it, or is not understood. The walk goes on with
-    /// the next one.
-    default void refused(Position at, SourceFault fault) throws InterruptedException {}
+    /// The source lacks the bucket, refuses to list it, or is not understood; or the bucket takes
+    /// no copies. The walk goes on with the next one.
+    default void refused(Position at, String reason) throws InterruptedException {}
   }
 
   void after(Position start) throws InterruptedException {
@@ -79,6 +79,15 @@ record SourceWalk(
             || (pass.purpose().copies() && of.get().state() == BucketImport.State.ATTACHED)) {
           return;
         }
+        if (pass.purpose().copies() && of.get().state() == BucketImport.State.STOPPED) {
+          visitor.refused(
+              new Position(start.bucket(), names.previous),
+              "%s End it with \"%s\". 'martlet import run --again' with this --bucket then copies the rest, and may bring back what was deleted here."
+                  .formatted(
+                      BucketImport.WAS_STOPPED,
+                      BucketImport.cancelCommand(store.remote(), bucket)));
+          return;
+        }
         VersionPage page = page(of.get(), next.get());
         next = page.next();
         for (ListedVersion version : page.versions()) {
@@ -99,7 +108,7 @@ record SourceWalk(
       if (fault.kind() == SourceFault.Kind.UNAVAILABLE) {
         throw new Obstacle(fault);
       }
-      visitor.refused(new Position(start.bucket(), names.previous), fault);
+      visitor.refused(new Position(start.bucket(), names.previous), Obstacle.inWords(fault));
     }
   }
 

@@ -462,14 +462,11 @@ class ImportedRecordsIT extends NodeCase {
     assertThatThrownBy(
             () -> service.imports().change(caller(), forgotten, BucketImport.State.STARTED))
         .hasMessageContaining("was stopped");
-    assertThatThrownBy(
-            () ->
-                service
-                    .imports()
-                    .begin(caller(), forgotten, "old", "", "old", BucketImport.State.COPYING))
-        .hasMessageContaining("was stopped");
+    service.imports().begin(caller(), forgotten, "old", "", "old", BucketImport.State.COPYING);
     assertThat(status().path("warnings").toString())
-        .contains("AUTH_forgotten/c from old was stopped");
+        .contains(
+            "AUTH_forgotten/c from old was stopped",
+            "martlet import cancel old --account AUTH_forgotten --bucket c");
 
     end(forgotten);
     end(attached);
@@ -513,6 +510,34 @@ class ImportedRecordsIT extends NodeCase {
     assertThat(get(bucket)).isEqualTo("plain\n");
     end(bucket);
     Waiting.await("the rule's removal", () -> get(bucket).isEmpty());
+  }
+
+  @Test
+  void aStoppedImportKeepsRulesExpiryAndTheScanOfSegmentsAtRest() throws Exception {
+    put("due", "null", 0, BODY).details =
+        new SourceVersion.Swift(
+            Timestamp.of(OLD), Optional.of(Instant.now()), new SourceVersion.Plain());
+    String[] rule = {ListingAttributes.LIFECYCLE, "id=r&on=true&form=single&days=30&prefix=p"};
+    ObjectPath bucket = begin("stopped", rule);
+    copy(bucket, List.of("due", "plain"));
+    service.imports().limit(caller(), bucket, daysAgo(-1));
+
+    for (String account : List.of("over1", "over2")) {
+      ObjectPath other = begin(account, rule);
+      copy(other, List.of("due", "plain"));
+      end(other);
+      Waiting.await("both removals", () -> get(other).isEmpty());
+    }
+
+    assertThat(get(bucket)).isEqualTo("due\nplain\n");
+    ObjectPath segments = ObjectPath.container(bucket.account(), "segments");
+    send("PUT", segments, "");
+    send("PUT", segments + "/1", BODY);
+    SegmentScan scan = SegmentScan.of(devices, segments, 1, runtime.clock()).orElseThrow();
+    assertThatThrownBy(() -> scan.find(Instant.MAX, any -> {}))
+        .hasMessageContaining("is being imported");
+    end(bucket);
+    Waiting.await("both removals", () -> get(bucket).isEmpty());
   }
 
   @Test

@@ -2,8 +2,11 @@ package org.martlet.storageservice.container;
 
 import com.google.common.base.Preconditions;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
 
@@ -25,6 +28,9 @@ public record BucketImport(
     Timestamp floor,
     boolean lockable)
     implements CopyPermit {
+  public static final String WAS_STOPPED =
+      "The bucket's import was stopped, because it was open for longer than hold_limit.";
+
   private static final int WORDS = 7;
 
   public enum State {
@@ -37,24 +43,27 @@ public record BucketImport(
     /// It has been open for too long. No copy is accepted, but it can still be verified.
     STOPPED,
     /// No copy is accepted. The record stays, because old version ids need it.
-    ENDED
+    ENDED;
+
+    public boolean readsThrough() {
+      return this == ATTACHED || this == STARTED;
+    }
   }
 
   /// Empty if the bucket has never had an import.
   ///
   /// @throws Failure `UNAVAILABLE` if this release does not understand the record
   public static Optional<BucketImport> of(ContainerInfo container) {
-    String stopped = container.header(ListingAttributes.IMPORT_STOPPED);
-    return Optional.ofNullable(container.header(ListingAttributes.IMPORT))
-        .map(BucketImport::parse)
-        .map(record -> record.begun.internal().equals(stopped) ? record.in(State.STOPPED) : record);
+    return ofText(ListingAttributes.importIn(container::header));
   }
 
   /// The same from the response of a replica.
   public static Optional<BucketImport> of(Headers container) {
-    return Optional.of(container.getOr(ListingAttributes.IMPORT, ""))
-        .filter(text -> !text.isEmpty())
-        .map(BucketImport::parse);
+    return ofText(ListingAttributes.importIn(container::get));
+  }
+
+  private static Optional<BucketImport> ofText(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(parse(text));
   }
 
   /// Reads the result of [#text].
@@ -77,7 +86,7 @@ public record BucketImport(
     }
   }
 
-  /// What stores it. To storage services and earlier releases, a stopped import has ended.
+  /// What stores it. To earlier releases, a stopped import has ended.
   public Headers settings() {
     return switch (state) {
       case STOPPED ->
@@ -143,15 +152,20 @@ public record BucketImport(
   /// @throws Failure `INVALID`
   public void mustNotBeStopped() {
     if (state == State.STOPPED) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "The import of %s was stopped, because it was open for longer than hold_limit. End it with 'martlet import cancel %s'. 'martlet import run --again' then copies the rest, and may bring back what was deleted here."
-              .formatted(bucket, remote));
+      throw new Failure(Failure.Kind.INVALID, WAS_STOPPED);
     }
   }
 
+  /// The command that ends the import of one bucket.
+  public static String cancelCommand(String remote, ObjectPath bucket) {
+    return Stream.of(
+            remote, "--account", bucket.account(), "--bucket", String.valueOf(bucket.container()))
+        .map(word -> word.matches("[\\w.-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" ", "martlet import cancel ", ""));
+  }
+
   public boolean readsThrough() {
-    return state == State.ATTACHED || state == State.STARTED;
+    return state.readsThrough();
   }
 
   public BucketImport in(State other) {
