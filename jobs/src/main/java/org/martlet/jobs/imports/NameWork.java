@@ -125,23 +125,33 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
         });
   }
 
+  /// No later attempt finds what is removed. The log names it, too, since a turn can end before it
+  /// has stored its findings.
   Tally leftovers(SourceName name, boolean removes) throws InterruptedException {
-    AtomicReference<Tally> found = new AtomicReference<>(Tally.ZERO);
+    AtomicReference<Tally> kept = new AtomicReference<>(Tally.ZERO);
+    AtomicReference<Tally> removed = new AtomicReference<>(Tally.ZERO);
     Consumer<Leftover> count =
-        one ->
-            found.accumulateAndGet(
-                name.finding(
-                    one.isRemoved() ? Finding.Kind.REMOVED : Finding.Kind.LEFTOVER,
-                    one.id(),
-                    one.detail()),
-                Tally::plus);
-    return attempt(
-        name,
-        source -> {
-          found.set(Tally.ZERO);
-          sides.leftovers(name, source, removes, count);
-          return requireNonNull(found.get());
-        });
+        one -> {
+          if (one.isRemoved()) {
+            LOG.info(
+                "the import has removed {}/{}, version {}",
+                name.bucket(),
+                PercentCoding.encodePath(name.name()),
+                one.id());
+          }
+          Finding.Kind kind = one.isRemoved() ? Finding.Kind.REMOVED : Finding.Kind.LEFTOVER;
+          (one.isRemoved() ? removed : kept)
+              .accumulateAndGet(name.finding(kind, one.id(), one.detail()), Tally::plus);
+        };
+    Tally rest =
+        attempt(
+            name,
+            source -> {
+              kept.set(Tally.ZERO);
+              sides.leftovers(name, source, removes, count);
+              return requireNonNull(kept.get());
+            });
+    return rest.plus(requireNonNull(removed.get()));
   }
 
   private Tally each(SourceName name, Source source, OfVersion work)

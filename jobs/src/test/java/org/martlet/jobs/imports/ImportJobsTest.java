@@ -23,6 +23,7 @@ import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
 import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.jobs.Progress.Amount;
@@ -488,6 +489,41 @@ class ImportJobsTest {
     startProxy();
     assertThat(end().tally().removed()).isOne();
     assertThat(status().tally().leftovers()).isEqualTo(1500);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NOT_UNDERSTOOD", "REFUSED"})
+  void whatIsRemovedBeforeARetryOrAFailureIsNamed(SourceFault.Kind kind) throws Exception {
+    fill("a", 1);
+    pass(Purpose.COPY);
+    sides.source.bucket("a").remove("n100000", "null");
+    sides.afterRemoval =
+        name -> {
+          throw new SourceFault(kind, "no");
+        };
+
+    old.start(Purpose.COPY, Selection.ALL, LimitChange.NONE, true);
+
+    assertThat(end().tally().removed()).isOne();
+    assertThat(status().tally().problems()).isEqualTo(kind == SourceFault.Kind.REFUSED ? 1 : 0);
+    assertThat(report()).map(Finding::kind).containsOnlyOnce(Finding.Kind.REMOVED);
+  }
+
+  @Test
+  void aStoppedBucketFailsOnceAndStopsNoOther() throws Exception {
+    fill("a", 1);
+    fill("b's", 1200);
+    fill("c", 1);
+    sides.change(ObjectPath.container("AUTH_a", "b's"), BucketImport.State.STOPPED);
+
+    old.allowWrites(Selection.ALL, "");
+
+    assertThat(pass(Purpose.COPY).tally().copied().objects()).isEqualTo(2);
+    assertThat(report())
+        .singleElement()
+        .extracting(Finding::detail)
+        .asString()
+        .contains("martlet import cancel old --account AUTH_a --bucket 'b'\\''s'");
   }
 
   @Test

@@ -53,6 +53,7 @@ final class MemorySides implements Sides {
   final Set<String> readThrough = ConcurrentHashMap.newKeySet();
 
   volatile Hook beforeCopy = name -> {};
+  volatile Hook afterRemoval = name -> {};
   volatile Hook beforeComparison = name -> {};
   private final Map<ObjectPath, BucketImport> records = new ConcurrentHashMap<>();
   private final Map<ObjectPath, NavigableMap<String, List<ListedVersion>>> stored =
@@ -125,7 +126,7 @@ final class MemorySides implements Sides {
 
   @Override
   public void leftovers(SourceName name, Source from, boolean removes, Consumer<Leftover> found)
-      throws SourceFault {
+      throws SourceFault, InterruptedException {
     List<Optional<String>> ids =
         from
             .versionsOf(name.of().bucket(), name.name(), VersionMarker.START, 10_000)
@@ -133,9 +134,17 @@ final class MemorySides implements Sides {
             .stream()
             .map(ListedVersion::id)
             .toList();
-    stored.get(name.bucket()).get(name.name()).stream()
-        .filter(version -> !ids.contains(version.id()))
-        .forEach(version -> found.accept(new Leftover(version.id().orElseThrow(), removes, "")));
+    var names = stored.get(name.bucket());
+    for (ListedVersion version : names.get(name.name())) {
+      if (!ids.contains(version.id())) {
+        found.accept(new Leftover(version.id().orElseThrow(), removes, ""));
+        if (removes) {
+          names.compute(
+              name.name(), (any, all) -> all.stream().filter(one -> !one.equals(version)).toList());
+          afterRemoval.run(name.name());
+        }
+      }
+    }
   }
 
   @Override
