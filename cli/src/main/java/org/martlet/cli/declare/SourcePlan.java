@@ -161,6 +161,8 @@ public final class SourcePlan {
     }
     warn(
         "users are left out, because Swift does not show them: create them, or use the same Keystone");
+    warn(
+        "Swift does not show which objects it encrypts, so their copies are encrypted only if this cluster or their bucket encrypts all new objects: see docs/run/encryption.md");
     for (String there : accounts) {
       String here =
           options.account != null ? options.account : there.substring(there.indexOf('_') + 1);

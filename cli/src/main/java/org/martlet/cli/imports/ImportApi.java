@@ -145,7 +145,7 @@ record ImportApi(UserApi proxy, String remote) {
       }
     } catch (IOException e) {
       throw new UserMistake(
-          "cannot write %s: %s. The cluster keeps the report: 'martlet import status %s --report FILE'"
+          "cannot write %s: %s. Repeat the command with --report FILE in another directory. Until the next pass, 'martlet import status %s --report FILE' has the report, too"
               .formatted(file, Failures.inWords(e), remote),
           e);
     }
@@ -171,8 +171,8 @@ record ImportApi(UserApi proxy, String remote) {
           "If they have expired, finish with --verified.");
       stopFor(
           tally.leftovers(),
-          "the source has deleted objects that are still here",
-          "Delete them here, or with 'martlet import run --remove-leftovers', or keep them and finish with --verified.");
+          "the source no longer lists objects that are still here",
+          "Delete them here, or keep them and finish with --verified. 'martlet import run --remove-leftovers' removes those that have no lock, unless the report says why they stay.");
     }
   }
 

@@ -17,7 +17,9 @@ import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.launcher.role.AgedImports;
 
 /// A machine imports one of its accounts into another one. Each test has a remote and a bucket of
 /// its own.
@@ -62,21 +64,26 @@ class ImportCommandsIT {
     put("old/" + name + "/a", "one");
     put("old/" + name + "/b", "two");
     put("new/" + name, "");
+    addRemote(name, "old:owner");
+    return name + " --account new --bucket " + name;
+  }
+
+  private void addRemote(String name, String user) throws Exception {
     run(
         0,
         new RemoteCommand(),
-        "add %s http://%s --swift-user old:owner --secret-file %s"
+        "add %s http://%s --swift-user %s --secret-file %s"
             .formatted(
                 name,
                 machine.api.proxy().host(),
+                user,
                 Files.writeString(root.resolve("secret"), PASSWORD)));
-    return name + " --account new --bucket " + name;
   }
 
   @Test
   void anImportIsRunRepeatedVerifiedAndFinished() throws Exception {
     String run = "run " + prepare("photos");
-    imports(0, run + " --dry-run");
+    assertThat(imports(0, run + " --dry-run")).contains("which objects it encrypts");
     assertThat(imports(2, run)).contains("add --yes");
     assertThat(imports(0, "status photos")).contains("No bucket is open.");
     assertThat(imports(0, run + " --yes --bytes-per-second 1MiB"))
@@ -156,24 +163,89 @@ class ImportCommandsIT {
 
   @Test
   @Tag("import")
-  void aRunRemovesLeftoversAndAConflictStopsTheEnd() throws Exception {
+  void aRunNamesLeftoversAndAConflictStopsTheEnd() throws Exception {
     String run = "run " + prepare("locks") + " --yes";
     imports(0, run);
     machine.api.ask("DELETE", "/v1/AUTH_old/locks/b", "");
     assertThat(imports(0, run)).contains("leftover: AUTH_new/locks/b");
-    assertThat(imports(0, run + " --remove-leftovers")).contains("removed: AUTH_new/locks/b");
+    assertThat(imports(0, run + " --remove-leftovers"))
+        .contains("leftover: AUTH_new/locks/b: A large object or symlink");
     machine.api.ask("DELETE", "/v1/AUTH_new/locks/a", "");
     put("old/locks/a", "later");
     put("old/locks/b", "again");
 
-    assertThat(imports(0, run)).contains("conflict: AUTH_new/locks/a");
+    assertThat(imports(0, run))
+        .contains("conflict: AUTH_new/locks/a: It was deleted or has expired here");
     assertThat(imports(1, "finish locks")).contains("conflicts 1 object,", "stays open");
 
     put("new/locks/a", "later");
+    assertThat(imports(2, "finish locks --report " + root.resolve("no/such")))
+        .contains("Repeat the command with --report FILE");
     Path report = root.resolve("last");
     imports(0, "finish locks --report " + report);
     assertThat(Files.readAllLines(report)).hasSize(2).last().asString().contains("changed_here");
     assertThat(get("new/locks/b")).isEqualTo("again");
+  }
+
+  @Test
+  @Tag("import")
+  void aRunRemovesAVersionThatSwiftHasRemoved() throws Exception {
+    String run = "run " + prepare("history") + " --yes";
+    machine.api.send(new Call("POST", "/v1/AUTH_old/history").with("X-Versions-Enabled", "true"));
+    String object = "/v1/AUTH_old/history/c";
+    String first =
+        machine
+            .api
+            .send(new Call("PUT", object))
+            .headers()
+            .firstValue("X-Object-Version-Id")
+            .orElseThrow();
+    put("old/history/c", "second");
+    imports(0, run);
+    machine.api.ask("DELETE", object + "?version-id=" + first, "");
+
+    assertThat(imports(0, run + " --remove-leftovers")).contains("removed: AUTH_new/history/c");
+  }
+
+  @Test
+  @Tag("import")
+  void noLeftoverIsRemovedInABucketThatIsLeftOut() throws Exception {
+    machine.api.createUser("old:reseller", List.of(".reseller_admin"), Optional.of(PASSWORD));
+    addRemote("wide", "old:reseller");
+    for (String account : List.of("p", "q", "r")) {
+      put(account + "/c", "");
+    }
+    String two = "run wide --yes --source-account AUTH_p --source-account AUTH_q";
+    String all = two + " --source-account AUTH_r";
+    imports(0, all);
+
+    assertThat(imports(2, two + " --remove-leftovers")).contains("AUTH_r/c", "--bucket");
+    imports(0, all + " --remove-leftovers");
+  }
+
+  @Test
+  @Tag("import")
+  void aStoppedImportIsVerifiedAndFinishedAndStopsNoOther() throws Exception {
+    String arguments = prepare("slow") + " --bucket quick --yes";
+    put("old/quick", "");
+    imports(0, "attach " + arguments);
+    imports(0, "start slow --bucket slow");
+    imports(0, "status slow --wait");
+    AgedImports.stop(machine.cluster(), ObjectPath.container("AUTH_new", "slow"));
+    put("old/slow/late", "three");
+    put("old/quick/late", "three");
+
+    assertThat(imports(1, "verify slow --bucket slow --report " + root.resolve("stopped")))
+        .contains("missing: AUTH_new/slow/late", "problems 1");
+    assertThat(imports(1, "finish slow --bucket slow")).contains("stays open");
+    assertThat(imports(0, "start slow")).contains("write to 1 bucket.");
+    assertThat(imports(1, "run " + arguments).replaceAll("\\s+", " "))
+        .contains("problems 1", "martlet import cancel slow --account AUTH_new --bucket slow");
+
+    put("new/slow/late", "three");
+    assertThat(imports(0, "finish slow")).endsWith("The import of 2 buckets is finished.\n");
+    assertThat(get("new/quick/late")).isEqualTo("three");
+    assertThat(imports(0, "status slow")).contains("No bucket is open.");
   }
 
   @Test
