@@ -46,7 +46,7 @@ public record MirrorRule(
   private static final String ORIGIN = "Origin";
 
   /// For so long, a disabled rule keeps the cluster's tombstones for its removals.
-  private static final Duration LONGEST_SUSPENSION = Duration.ofDays(30);
+  public static final Duration LONGEST_SUSPENSION = Duration.ofDays(30);
 
   public MirrorRule {
     options = Sets.immutableEnumSet(options);
@@ -91,11 +91,10 @@ public record MirrorRule(
     return !enabled && notes.containsKey(ORIGIN);
   }
 
-  /// Whether the removals of its suspension must still be remembered.
+  /// Whether the removals of its suspension must still be remembered. Every rule needs them,
+  /// since a removal can change which version is current.
   public boolean awaitsRemovals(Instant now) {
-    return isSuspended()
-        && has(Option.REMOVALS)
-        && added.toInstant().plus(LONGEST_SUSPENSION).isAfter(now);
+    return isSuspended() && added.toInstant().plus(LONGEST_SUSPENSION).isAfter(now);
   }
 
   MirrorRule resumed() {

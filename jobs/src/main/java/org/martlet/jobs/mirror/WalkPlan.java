@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.martlet.common.mirror.Mirror;
+import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.Upstream;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.RowClocks;
@@ -42,10 +43,12 @@ record WalkPlan(
       boolean repairs,
       boolean hasUnlistedRefusals) {
     List<Upstream> upstream = upstream(mirror, bucket);
-    Timestamp latest =
+    // Counted from the present, since rules can be disabled in turns for ever.
+    Duration awaited =
         mirror.rules().stream().anyMatch(rule -> rule.awaitsRemovals(now))
-            ? Timestamp.ZERO
-            : Timestamp.of(now.minus(LATE_CLOCKS));
+            ? MirrorRule.LONGEST_SUSPENSION
+            : Duration.ZERO;
+    Timestamp latest = Timestamp.of(now.minus(awaited).minus(LATE_CLOCKS));
     boolean isDeep =
         repairs
             || hasUnlistedRefusals

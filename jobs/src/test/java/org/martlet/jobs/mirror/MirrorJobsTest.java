@@ -343,19 +343,33 @@ class MirrorJobsTest {
     assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
   }
 
-  @Test
-  void aDisabledRuleKeepsItsRemovalsForThirtyDays() throws Exception {
+  private void disableRule(MirrorRule.Option... options) {
+    MirrorRule on = MirrorRule.forAll(options);
+    var off =
+        new MirrorRule(on.id(), false, 0, on.filter(), on.options(), "", "", Map.of(), daysAgo(0));
+    sides.store(sides.mirror().withRules(List.of(off.withOrigin(daysAgo(0))), daysAgo(-1)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMOVALS", "MARKERS"})
+  void aDisabledRuleKeepsItsRemovalsForThirtyDays(MirrorRule.Option option) throws Exception {
     after(0);
     Timestamp held = daysAgo(2);
-    MirrorRule on = sides.mirror().rules().getFirst();
-    var off =
-        new MirrorRule(on.id(), false, 0, on.filter(), on.options(), "", "", Map.of(), daysAgo(-1));
-    sides.store(sides.mirror().withRules(List.of(off.withOrigin(daysAgo(0))), daysAgo(-1)));
+    disableRule(option);
     after(29);
     assertThat(status().state()).isEqualTo(MirrorState.PAUSED);
     assertThat(sides.mirror().completeUntil()).isEqualTo(held);
     after(7);
     assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
+  }
+
+  @Test
+  void rulesThatAreDisabledInTurnsKeepNoTombstoneForLonger() throws Exception {
+    for (int turn = 0; turn < 5; turn++) {
+      disableRule(MirrorRule.Option.REMOVALS);
+      after(20);
+    }
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(32));
   }
 
   @Test
