@@ -152,12 +152,13 @@ public final class MirrorJobs implements StoredJobs, AutoCloseable {
                                 .orElse(next)))
             .orElseThrow();
     visit(listed);
-    return Verification.of(walk);
+    return Verification.of(walk, store.report(walk));
   }
 
   public Optional<Verification> verification(ObjectPath bucket, Mirror mirror)
       throws InterruptedException {
-    return store.walk(Listed.of(bucket, mirror), Purpose.VERIFY).read().map(Verification::of);
+    MirrorWalk walk = store.walk(Listed.of(bucket, mirror), Purpose.VERIFY).read().orElse(null);
+    return walk == null ? Optional.empty() : Optional.of(Verification.of(walk, store.report(walk)));
   }
 
   /// Empty if the present or last comparison has no such page, or that has expired.

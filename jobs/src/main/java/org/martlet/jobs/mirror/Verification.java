@@ -26,7 +26,7 @@ public record Verification(
     @OrEmpty long leftOut,
     @OrEmpty long outside,
     @OrEmpty int pages) {
-  static Verification of(MirrorWalk walk) {
+  static Verification of(MirrorWalk walk, ReportProgress report) {
     WalkProgress made = walk.progress();
     return new Verification(
         walk.plan().started(),
@@ -36,8 +36,8 @@ public record Verification(
         made.changed(),
         made.problems(),
         made.findings(),
-        made.reported().leftOut(),
-        made.reported().outside(),
-        made.reported().pages());
+        report.leftOut(),
+        report.outside(),
+        report.pages());
   }
 }

@@ -1,8 +1,6 @@
 package org.martlet.jobs.mirror;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
-import java.util.Optional;
 import org.martlet.common.mirror.MirrorFinding;
 import org.martlet.common.protocol.RowClocks;
 
@@ -12,7 +10,6 @@ import org.martlet.common.protocol.RowClocks;
 /// @param changed what it has sent; in a comparison, what the destination has changed or removed
 /// @param unlisted findings beyond the list
 /// @param findings what must be tried again; in a comparison, what differs
-/// @param report only in a comparison
 record WalkProgress(
     Phase phase,
     String name,
@@ -20,10 +17,8 @@ record WalkProgress(
     long seen,
     long changed,
     long unlisted,
-    List<MirrorFinding> findings,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ReportProgress> report) {
-  static final WalkProgress START =
-      new WalkProgress(Phase.NEW, "", "", 0, 0, 0, List.of(), Optional.empty());
+    List<MirrorFinding> findings) {
+  static final WalkProgress START = new WalkProgress(Phase.NEW, "", "", 0, 0, 0, List.of());
 
   enum Phase {
     NEW,
@@ -33,7 +28,7 @@ record WalkProgress(
   }
 
   WalkProgress in(Phase next) {
-    return new WalkProgress(next, name, version, seen, changed, unlisted, findings, report);
+    return new WalkProgress(next, name, version, seen, changed, unlisted, findings);
   }
 
   WalkProgress past(List<RowClocks> page) {
@@ -44,23 +39,17 @@ record WalkProgress(
         seen + page.size(),
         changed,
         unlisted,
-        findings,
-        report);
+        findings);
   }
 
-  WalkProgress with(long moreChanged, Optional<ReportProgress> next) {
-    return new WalkProgress(
-        phase, name, version, seen, changed + moreChanged, unlisted, findings, next);
-  }
-
-  ReportProgress reported() {
-    return report.orElse(ReportProgress.START);
+  WalkProgress with(long moreChanged) {
+    return new WalkProgress(phase, name, version, seen, changed + moreChanged, unlisted, findings);
   }
 
   WalkProgress with(List<MirrorFinding> all) {
     List<MirrorFinding> listed = all.stream().limit(MirrorFinding.MAX_LISTED).toList();
     return new WalkProgress(
-        phase, name, version, seen, changed, unlisted + all.size() - listed.size(), listed, report);
+        phase, name, version, seen, changed, unlisted + all.size() - listed.size(), listed);
   }
 
   long problems() {

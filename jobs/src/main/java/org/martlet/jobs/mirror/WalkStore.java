@@ -66,15 +66,35 @@ record WalkStore(SmallObjects objects, MirrorGaps gaps, MirrorRefusals refusals,
 
   /// The next comparison overwrites it.
   void writePage(Mirror of, int number, FindingsPage page) throws InterruptedException {
-    objects.write(page(of, number), Json.bytes(page), Optional.of(clock.instant().plus(REPORTED)));
+    objects.write(
+        page(of, Integer.toString(number)),
+        Json.bytes(page),
+        Optional.of(clock.instant().plus(REPORTED)));
   }
 
   Optional<FindingsPage> readPage(Mirror of, int number) throws InterruptedException {
-    return objects.read(page(of, number)).map(stored -> Json.read(stored, FindingsPage.class));
+    return objects
+        .read(page(of, Integer.toString(number)))
+        .map(stored -> Json.read(stored, FindingsPage.class));
   }
 
-  private static String page(Mirror of, int number) {
-    return "report/" + of.id() + "/" + number;
+  void writeReport(Mirror of, ReportProgress report) throws InterruptedException {
+    objects.write(page(of, "end"), Json.bytes(report), Optional.of(clock.instant().plus(REPORTED)));
+  }
+
+  ReportProgress report(MirrorWalk comparison) throws InterruptedException {
+    if (comparison.progress().phase() == WalkProgress.Phase.NEW) {
+      return ReportProgress.empty(comparison);
+    }
+    return objects
+        .read(page(comparison.plan().mirror(), "end"))
+        .map(stored -> Json.read(stored, ReportProgress.class))
+        .filter(last -> last.started().equals(comparison.plan().started()))
+        .orElse(ReportProgress.empty(comparison));
+  }
+
+  private static String page(Mirror of, String page) {
+    return "report/" + of.id() + "/" + page;
   }
 
   /// Also of mirrors that have ended.

@@ -31,15 +31,19 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
 
   private final Batch.Tools tools;
   private final WalkStore store;
+  private final MirrorWalk taken;
   private final WalkPlan plan;
   private final Duration beat;
   private volatile WalkProgress progress;
   private volatile Optional<MirrorWalk.Waiting> waiting;
   private volatile boolean isOver;
+  private ReportProgress report;
 
   WalkTurn(Batch.Tools tools, WalkStore store, MirrorWalk walk, Duration beat) {
     this.tools = tools;
     this.store = store;
+    this.taken = walk;
+    this.report = ReportProgress.empty(walk);
     this.plan = walk.plan();
     this.beat = beat;
     this.progress = walk.progress();
@@ -59,7 +63,10 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
   @Override
   public void run() throws InterruptedException {
     try {
-      if (sends() && waiting.isPresent() && progress.phase() == Phase.LISTING) {
+      if (!sends()) {
+        report = store.report(taken);
+        progress = report.at();
+      } else if (waiting.isPresent() && progress.phase() == Phase.LISTING) {
         tryAgain();
       }
       do {
@@ -87,10 +94,10 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
       case NEW -> begin();
       case LISTING -> takePage();
       case LISTED -> {
-        if (sends() || progress.reported().there().isEmpty()) {
+        if (sends() || report.there().isEmpty()) {
           end();
         } else {
-          takeSurplus(progress.reported().there().get());
+          takeSurplus(report.there().get());
         }
       }
       case DONE -> {}
@@ -145,21 +152,8 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
                     .filter(
                         row -> row.kind() != RowClocks.Kind.TOMBSTONE || row.data().isAfter(life))
                     .toList()));
-    List<MirrorFinding> all =
-        Stream.concat(progress.findings().stream(), batch.findings().stream()).distinct().toList();
-    if (sends() && all.size() > MirrorFinding.MAX_LISTED) {
-      throw failed(all);
-    }
-    // What falls off the list cannot be compared again, so a lasting difference must be the cause.
-    boolean beginsToOverflow = all.size() > MirrorFinding.MAX_LISTED && progress.unlisted() == 0;
-    List<MirrorFinding> kept = beginsToOverflow ? lasting(all) : all;
-    Optional<ReportProgress> report = Optional.empty();
-    if (!sends()) {
-      long outside = page.stream().filter(row -> !tools.mirror().concerns(row.name())).count();
-      report = Optional.of(report(kept, batch, outside, progress.reported().there()));
-    }
-    progress = progress.past(page).with(batch.changed(), report).with(kept);
-    waiting = Optional.empty();
+    long outside = page.stream().filter(row -> !tools.mirror().concerns(row.name())).count();
+    advance(progress.past(page), batch, outside, report.there());
   }
 
   private void takeSurplus(String after) throws SourceFault, InterruptedException {
@@ -168,27 +162,40 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     if (page.next().equals(Optional.of(after))) {
       throw new Obstacle("The listing of the destination does not advance.");
     }
-    Batch batch = Batch.ofSurplus(tools, page);
-    progress =
-        progress.with(batch.changed(), Optional.of(report(List.of(), batch, 0, page.next())));
-    waiting = Optional.empty();
+    advance(progress, Batch.ofSurplus(tools, page), 0, page.next());
   }
 
-  /// Stores the names for which the walk's own record has no room.
-  private ReportProgress report(
-      List<MirrorFinding> findings, Batch batch, long outside, Optional<String> there)
+  /// Counts a batch. A comparison first stores the names for which its own record has no room.
+  private void advance(WalkProgress position, Batch batch, long outside, Optional<String> there)
       throws InterruptedException {
-    ReportProgress before = progress.reported();
-    int pages = before.pages();
-    List<MirrorFinding> named =
-        Stream.concat(findings.stream().skip(MirrorFinding.MAX_LISTED), batch.notes().stream())
-            .toList();
-    for (List<MirrorFinding> some : Lists.partition(named, MirrorFinding.MAX_LISTED)) {
-      store.writePage(tools.mirror(), pages++, new FindingsPage(some));
+    List<MirrorFinding> all = new ArrayList<>(progress.findings());
+    batch.findings().stream()
+        .filter(found -> progress.findings().stream().noneMatch(found::isAboutSame))
+        .forEach(all::add);
+    if (sends() && all.size() > MirrorFinding.MAX_LISTED) {
+      throw failed(all);
     }
-    long notes = batch.notes().stream().filter(note -> !note.name().isEmpty()).count();
-    return new ReportProgress(
-        pages, before.leftOut() + notes - batch.changed(), before.outside() + outside, there);
+    // What falls off the list cannot be compared again, so a lasting difference must be the cause.
+    boolean beginsToOverflow = all.size() > MirrorFinding.MAX_LISTED && progress.unlisted() == 0;
+    List<MirrorFinding> kept = beginsToOverflow ? lasting(all) : all;
+    WalkProgress next = position.with(batch.changed()).with(kept);
+    if (!sends()) {
+      int pages = report.pages();
+      List<MirrorFinding> named =
+          Stream.concat(kept.stream().skip(MirrorFinding.MAX_LISTED), batch.notes().stream())
+              .toList();
+      for (List<MirrorFinding> some : Lists.partition(named, MirrorFinding.MAX_LISTED)) {
+        store.writePage(tools.mirror(), pages++, new FindingsPage(some));
+      }
+      long notes = batch.notes().stream().filter(note -> !note.name().isEmpty()).count();
+      long leftOut = report.leftOut() + notes - batch.changed();
+      report =
+          new ReportProgress(
+              plan.started(), next, pages, leftOut, report.outside() + outside, there);
+      store.writeReport(tools.mirror(), report);
+    }
+    progress = next;
+    waiting = Optional.empty();
   }
 
   /// The differences that remain when all has arrived that is on its way now.

@@ -40,6 +40,7 @@ final class MemorySides implements Sides {
   final List<String> sent = new CopyOnWriteArrayList<>();
   final Set<String> failing = ConcurrentHashMap.newKeySet();
   final Set<String> refused = ConcurrentHashMap.newKeySet();
+  final List<Surplus.Found> surplus = new CopyOnWriteArrayList<>();
   final List<Listed> listed = new ArrayList<>();
   volatile Predicate<String> isDownAt = name -> false;
   volatile Timestamp heldThere = Timestamp.ZERO;
@@ -112,8 +113,13 @@ final class MemorySides implements Sides {
   }
 
   @Override
-  public Surplus surplus(ObjectPath bucket, Mirror mirror, String after) {
-    return new Surplus(List.of(), Optional.empty());
+  public Surplus surplus(ObjectPath bucket, Mirror mirror, String after) throws SourceFault {
+    Optional<Surplus.Found> next =
+        surplus.stream().filter(found -> found.name().compareTo(after) > 0).findFirst();
+    if (next.isPresent()) {
+      reach(next.get().name());
+    }
+    return new Surplus(next.stream().toList(), next.map(Surplus.Found::name));
   }
 
   @Override

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.json.Golden;
+import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
@@ -35,10 +36,12 @@ import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.MirrorGaps;
 import org.martlet.storageservice.mirror.MirrorRefusals;
 import org.martlet.storageservice.mirror.MirrorRefusals.Refusals;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
+import org.martlet.storageservice.mirror.Surplus;
 
 class MirrorJobsTest {
   private volatile Instant now = Instant.parse("2027-01-10T00:00:00Z");
@@ -454,6 +457,46 @@ class MirrorJobsTest {
     sides.sent.addAll(sides.rows.keySet());
     assertThat(verify().done()).isTrue();
     assertThat(status().differences()).isZero();
+  }
+
+  private static Surplus.Found there(String name, Compared.Kind kind) {
+    return new Surplus.Found(name, "1799539200.00000", new Compared(kind, ""));
+  }
+
+  @Test
+  void aRowOfTheDestinationThatCannotBeComparedIsNamed() throws Exception {
+    after(0);
+    sides.surplus.add(there("unreadable", Compared.Kind.DIFFERENT));
+    assertThat(verify().findings()).extracting(MirrorFinding::name).containsExactly("unreadable");
+  }
+
+  @Test
+  void aComparisonGoesOnWithItsReportInARecordThatEarlierReleasesRead() throws Exception {
+    after(0);
+    sides.surplus.add(there("x", Compared.Kind.CHANGED_THERE));
+    sides.surplus.add(there("y", Compared.Kind.LEFT_OUT));
+    sides.isDownAt = "y"::equals;
+    assertThat(verify().done()).isFalse();
+    // The last heartbeats of that proxy were lost.
+    store.update(
+        sides.listed.getFirst(),
+        WalkStore.Purpose.VERIFY,
+        old ->
+            old.map(
+                walk ->
+                    walk.at(
+                        WalkProgress.START.in(WalkProgress.Phase.LISTING), walk.waiting(), "")));
+    sides.isDownAt = name -> false;
+    assertThat(verify())
+        .extracting(
+            Verification::seen,
+            Verification::changedThere,
+            Verification::leftOut,
+            Verification::pages)
+        .containsExactly(4L, 1L, 1L, 2);
+    byte[] stored = walks.all.get("verify/" + sides.listed.getFirst().name());
+    assertThat(Json.MAPPER.readTree(stored).get("progress").propertyNames())
+        .containsExactly("phase", "name", "version", "seen", "changed", "unlisted", "findings");
   }
 
   /// Returns when the comparison is done, or waits.

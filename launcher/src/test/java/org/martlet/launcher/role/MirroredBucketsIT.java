@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +25,8 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Objects.NewObject;
 
@@ -132,6 +135,22 @@ class MirroredBucketsIT extends MirrorCase {
             .orElseThrow();
     assertThatThrownBy(() -> scan.find(Instant.MAX, found -> {}))
         .hasMessageContaining("receives replicas");
+  }
+
+  @Test
+  void unreadableObjectsDoNotEndTheComparisonWithTheDestinationsListing() throws Exception {
+    pair(List.of());
+    copy("bad", put("bad", BODY));
+    send("PUT", target + "/own", BODY);
+    Caller failing =
+        Reflection.newProxy(
+            Caller.class,
+            (self, method, arguments) -> {
+              throw Failure.unavailable("a fault of the test");
+            });
+    assertThat(destination.surplus(failing, source, mirror, "").found())
+        .map(found -> found.name() + " " + found.how().kind())
+        .containsExactly("bad DIFFERENT", "own DIFFERENT");
   }
 
   @Test

@@ -140,14 +140,14 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
     var path = new ObjectPath(bucket.account(), bucket.container(), row.name());
     var subject = new Subject(mirror, path, Optional.empty(), false);
     String id = row.version().foreignId();
-    return Optional.of(inquiry(caller, subject).listed(subject, row.version()))
-        .filter(found -> found.kind() != Compared.Kind.EQUAL)
-        .map(
-            found ->
-                new Surplus.Found(
-                    row.name(),
-                    id.isEmpty() ? new VersionId(row.version().moment()).toString() : id,
-                    found));
+    String clock = new VersionId(row.version().moment()).toString();
+    try {
+      return Optional.of(inquiry(caller, subject).listed(subject, row.version()))
+          .filter(found -> found.kind() != Compared.Kind.EQUAL)
+          .map(found -> new Surplus.Found(row.name(), id.isEmpty() ? clock : id, found));
+    } catch (Failure failure) {
+      return Optional.of(Surplus.Found.unreadable(row.name(), clock));
+    }
   }
 
   private Inquiry inquiry(Caller caller, Subject subject) throws InterruptedException {

@@ -195,26 +195,28 @@ public record S3Destination(Remotes remotes, Containers containers, ObjectLayers
             FewAtOnce.found(
                 page.objects().stream().map(ListedVersion::name).filter(mirror::concerns).toList(),
                 AT_ONCE,
-                name ->
-                    isKnown(caller, bucket, name)
-                        ? Optional.empty()
-                        : Optional.of(new Surplus.Found(name, "", ONLY_THERE))));
+                name -> surplus(caller, bucket, name)));
     if (after.isEmpty() && !mirror.targetId().equals(UNVERSIONED)) {
       found.add(new Surplus.Found("", "", HISTORY));
     }
     return new Surplus(found, page.next());
   }
 
-  /// Whether the name has a version or a delete marker here, so that [#compare] has seen it.
-  private boolean isKnown(Caller caller, ObjectPath bucket, String name)
+  /// Empty if the name has a version or a delete marker here, so that [#compare] has seen it.
+  private Optional<Surplus.Found> surplus(Caller caller, ObjectPath bucket, String name)
       throws InterruptedException {
+    var onlyThere = Optional.of(new Surplus.Found(name, "", ONLY_THERE));
     if (name.indexOf('\0') >= 0) {
-      return false;
+      return onlyThere;
     }
     var path = new ObjectPath(bucket.account(), bucket.container(), name);
-    ObjectHead current =
-        new LocalVersions(layers.foreign(), containers, caller, path).look(Optional.empty());
-    return current.isLive() || current.isMarker();
+    try {
+      ObjectHead current =
+          new LocalVersions(layers.foreign(), containers, caller, path).look(Optional.empty());
+      return current.isLive() || current.isMarker() ? Optional.empty() : onlyThere;
+    } catch (Failure failure) {
+      return Optional.of(Surplus.Found.unreadable(name, ""));
+    }
   }
 
   private S3Delivery delivery(Caller caller, Subject subject)
