@@ -2,6 +2,7 @@ package org.martlet.storageservice.mirror.martlet;
 
 import java.time.InstantSource;
 import java.util.Optional;
+import org.martlet.common.mirror.Replica;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
@@ -83,7 +84,12 @@ record Appraisal(
           Optional.of(
               new Identity(current.version().moment(), VersionState.placeOf(current), foreignId));
     }
-    return new Shown(identity, current.isLive(), current.madeCurrent(), VersionState.kindOf(head));
+    return new Shown(
+        identity,
+        current.isLive(),
+        current.madeCurrent(),
+        VersionState.kindOf(head),
+        Replica.of(current).map(Replica::from));
   }
 
   Plan plan(ObjectHead now) throws InterruptedException {

@@ -71,14 +71,27 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
     return ownRule().filter(rule -> rule.has(option)).isPresent();
   }
 
-  /// A resync brings versions back until its walk has ended.
+  /// A resync brings versions back until its walk has ended, and later those that were refused.
   private Offer.Terms terms(MirrorRule rule, boolean creates) {
+    boolean wasRefused = mirror().round() > 0 && note().isPresent() && !hasArrived();
     return new Offer.Terms(
         creates,
         rule.has(MirrorRule.Option.REMOVALS),
         rule.storageClass(),
         rule.kmsKey(),
-        creates && mirror().round() > 0 && mirror().completeUntil().equals(Timestamp.ZERO));
+        creates && (isResyncing() || wasRefused));
+  }
+
+  boolean isResyncing() {
+    return mirror().round() > 0 && mirror().completeUntil().equals(Timestamp.ZERO);
+  }
+
+  /// A delete marker does not tell who wrote it. A resync undoes removals at the destination
+  /// anyway, but not those that may be on their way here.
+  boolean uncovers() {
+    return isResyncing()
+        && bucket.mirrors().inflows().stream()
+            .noneMatch(inflow -> inflow.bucketId().equals(mirror().targetId()));
   }
 
   /// Whether it is a replica whose changes must not reach its source.

@@ -60,12 +60,15 @@ final class Delivery {
     }
     Sent sent = send(subject, own.head(), Timestamp.ZERO);
     if (own.exists()) {
-      // No note tells whether its source still has a replica.
+      // No note tells whether its source still has a replica, or whether a removal was missed.
+      Coverage coverage = here.coverage(subject, current);
       boolean isInDoubt =
           !subject.isQueued()
               && own.version().equals(current.version())
-              && here.coverage(subject, current).isGoingBack();
-      return isInDoubt ? worse(sent, converge(subject, true, Optional.empty())) : sent;
+              && (coverage.isGoingBack() || coverage.isResyncing());
+      return isInDoubt
+          ? worse(sent, converge(subject, coverage.isGoingBack(), Optional.empty()))
+          : sent;
     }
     // A removal can bring a choice into force again.
     return worse(worse(sent, choice(subject)), afterRemoval(subject, own, sent));
@@ -125,7 +128,8 @@ final class Delivery {
   private Sent converge(Subject subject, boolean isNeeded, Optional<Timestamp> guard)
       throws SourceFault, InterruptedException {
     Subject own = subject.of(current.version(), isNeeded);
-    Offer.Terms terms = here.coverage(own, current).terms().orElse(null);
+    Coverage coverage = here.coverage(own, current);
+    Offer.Terms terms = coverage.terms().orElse(null);
     if (isConverging || terms == null || !Sighting.exists(current)) {
       return Sent.NOTHING;
     }
@@ -137,15 +141,18 @@ final class Delivery {
           ? Sent.refused(receipt.text() + " Upgrade it, so that it follows a removal.")
           : Sent.NOTHING;
     }
-    Divergence found = Divergence.of(here, there, subject.version());
+    Divergence found = Divergence.of(here, there, subject.version(), coverage.uncovers());
     boolean isGone =
         there.lacksOffered() && !(terms.creates() && there.offered() == VersionState.Kind.NONE);
     Optional<Timestamp> standIn =
         switch (found.kind()) {
-          case OWN -> Optional.empty();
+          case OWN, ORPHAN -> Optional.empty();
           case STALE -> Optional.of(found.standIn());
           case NONE, BEHIND -> guard.filter(at -> at.isAfter(there.since()));
         };
+    if (found.kind() == Divergence.Kind.ORPHAN) {
+      return Sent.refused(Divergence.ORPHANED);
+    }
     if (isGone) {
       boolean isMissed =
           found.kind() == Divergence.Kind.STALE
@@ -177,6 +184,12 @@ final class Delivery {
         offer = offer.with(offer.state().with(offer.content().undated()));
       }
       receipt = head.isLive() ? body(offer, coverage.isUntried()) : bodiless(subject, offer);
+      if (receipt.kind() == Receipt.Kind.AHEAD && offer.terms().revives() && isLacking(offer)) {
+        receipt =
+            new Receipt(
+                Receipt.Kind.REFUSED,
+                "It was removed at the destination, which takes no version back. Upgrade it, then resync.");
+      }
     } catch (KeyFailure key) {
       if (key.reason() != KeyFailure.Reason.LOST) {
         throw key;
@@ -200,6 +213,19 @@ final class Delivery {
       note(subject.mirror(), head, note.get());
     }
     return sent;
+  }
+
+  /// Every release says that a removal would change nothing only if it lacks the version.
+  private boolean isLacking(Offer offer) throws SourceFault, InterruptedException {
+    VersionState state = offer.state();
+    var removal =
+        new VersionState(
+            VersionState.Kind.REMOVED,
+            state.moment(),
+            state.clock(),
+            state.foreignId(),
+            Optional.empty());
+    return channel.ask(new Message.Compare(offer.with(removal), false)).kind() == Receipt.Kind.SAME;
   }
 
   private void note(Mirror mirror, ObjectHead head, SentNote note) throws InterruptedException {

@@ -1,7 +1,9 @@
 package org.martlet.storageservice.mirror.martlet;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.mirror.VersionState;
@@ -18,19 +20,26 @@ record Divergence(Kind kind, Timestamp standIn) {
   /// No clock of a client has so great an offset.
   private static final long STAND_IN = 1L << 48 | 1;
 
+  static final String ORPHANED =
+      "The destination shows a later version that has come from here, and is removed or lost here. Copy it back, remove it there, or write the object again.";
+
   enum Kind {
     NONE,
     /// Somebody has written, deleted or chosen there since.
     OWN,
     /// It shows what is removed or no longer current at the source.
     STALE,
+    /// It shows a replica of which the source has no trace. That may be the only copy of a lost
+    /// version, so no stand-in may leave it to lifecycle rules.
+    ORPHAN,
     /// It shows an older version or nothing, since it lacks the current one.
     BEHIND
   }
 
   /// @param here read after the destination has answered
   /// @param subject a record that the source has had, even if its tombstone is gone
-  static Divergence of(Sighting here, Shown there, Optional<VersionId> subject)
+  /// @param uncovers whether a delete marker of unknown origin counts as removed here
+  static Divergence of(Sighting here, Shown there, Optional<VersionId> subject, boolean uncovers)
       throws InterruptedException {
     ObjectHead current = here.current();
     Timestamp since = Timestamp.max(VersionState.placeOf(current), current.madeCurrent());
@@ -50,10 +59,15 @@ record Divergence(Kind kind, Timestamp standIn) {
     if (twin.version().equals(current.version())) {
       return of(Kind.NONE, next);
     }
+    // It has arrived here since the current version was read.
+    if (twin.exists() && VersionState.placeOf(twin.head()).isAfter(since)) {
+      throw Delivery.changed();
+    }
     // The ticks also match the substitute for a delete marker.
     boolean isOurs =
         (twin.head().isKnown() && !isOtherNull)
-            || subject.filter(own -> own.moment().ticks() == shown.place().ticks()).isPresent();
+            || subject.filter(own -> own.moment().ticks() == shown.place().ticks()).isPresent()
+            || (uncovers && !there.isLive() && mayBeForgotten(shown, here.lookedAt()));
     Timestamp removal = twin.exists() ? Timestamp.ZERO : twin.head().data();
     boolean isChosenThere =
         there.chosenAt().isAfter(shown.place())
@@ -62,8 +76,17 @@ record Divergence(Kind kind, Timestamp standIn) {
     if (!there.since().isAfter(VersionState.placeOf(current)) && there.lacksOffered()) {
       return of(Kind.BEHIND, next);
     }
-    boolean isOwn = isChosenThere || (!isOurs && there.since().isAfter(since));
-    return of(isOwn ? Kind.OWN : Kind.STALE, Timestamp.max(next, removal));
+    if (!isChosenThere && (isOurs || !there.since().isAfter(since))) {
+      return of(Kind.STALE, Timestamp.max(next, removal));
+    }
+    String id = here.bucket().header(ListingAttributes.BUCKET_ID);
+    boolean isOrphan = !isChosenThere && there.from().filter(from -> from.equals(id)).isPresent();
+    return of(isOrphan ? Kind.ORPHAN : Kind.OWN, next);
+  }
+
+  /// Every tombstone lasts for a day.
+  private static boolean mayBeForgotten(Identity marker, Timestamp now) {
+    return marker.place().toInstant().plus(Duration.ofDays(1)).isBefore(now.toInstant());
   }
 
   private static Divergence of(Kind kind, Timestamp clock) {

@@ -87,7 +87,7 @@ record Inquiry(Sighting here, Channel channel) {
         default -> different(receipt);
       };
     }
-    Divergence.Kind kind = Divergence.of(here, there, Optional.empty()).kind();
+    Divergence.Kind kind = Divergence.of(here, there, Optional.empty(), false).kind();
     if (kind == Divergence.Kind.NONE || there.offered() == VersionState.Kind.NONE) {
       return Compared.EQUAL;
     }
@@ -100,7 +100,8 @@ record Inquiry(Sighting here, Channel channel) {
     }
     return there.lacksOffered()
         ? new Compared(Kind.MISSING, Delivery.GONE_THERE)
-        : new Compared(Kind.DIFFERENT, shown);
+        : new Compared(
+            Kind.DIFFERENT, kind == Divergence.Kind.ORPHAN ? Divergence.ORPHANED : shown);
   }
 
   /// A version that the destination lists.

@@ -9,8 +9,14 @@ import org.martlet.storageservice.mirror.VersionState;
 /// @param current empty if the name has no version
 /// @param chosenAt when a version was last made current there; otherwise zero
 /// @param offered what it has of the offered version
+/// @param from the id of the bucket that the current version has come from, if it is a replica with
+///     a body
 record Shown(
-    Optional<Identity> current, boolean isLive, Timestamp chosenAt, VersionState.Kind offered) {
+    Optional<Identity> current,
+    boolean isLive,
+    Timestamp chosenAt,
+    VersionState.Kind offered,
+    Optional<String> from) {
   /// When it became current.
   Timestamp since() {
     return Timestamp.max(chosenAt, current.map(Identity::place).orElse(Timestamp.ZERO));

@@ -49,6 +49,7 @@ final class MemorySite {
   /// All that the destination has ever refused in a walk.
   final Set<VersionId> refused = new HashSet<>();
 
+  final Headers settings = Headers.of(ListingAttributes.OBJECT_LOCK, "ENABLED");
   Mirror mirror;
   Channel line;
   Timestamp life = Timestamp.ZERO;
@@ -60,6 +61,7 @@ final class MemorySite {
   MemorySite(char letter, InstantSource clock) {
     this.id = String.valueOf(letter).repeat(16);
     this.name = new MemoryName(clock, letter - 'a');
+    settings.set(ListingAttributes.BUCKET_ID, id);
   }
 
   void mirrorTo(MemorySite other, Option... options) {
@@ -207,7 +209,7 @@ final class MemorySite {
   }
 
   private Sighting sighting() throws InterruptedException {
-    return Sighting.of(name, name, SETTINGS, name.clock);
+    return Sighting.of(name, name, ContainerInfo.of(settings), name.clock);
   }
 
   /// @return what the destination refuses

@@ -1,6 +1,9 @@
 package org.martlet.storageservice.mirror.martlet;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,8 +14,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.json.Json;
+import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.MirrorRule.Option;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.ManualClock;
 import org.martlet.storageservice.mirror.Compared;
@@ -106,6 +112,114 @@ class WayBackTest {
     first.resync();
     assertThat(second.name.current().foreignId()).contains(version.toString());
     assertThat(first.walk()).isEmpty();
+  }
+
+  private void removeUnsent(VersionId version) {
+    first.remove(version);
+    clock.advance(Duration.ofDays(8));
+    first.reclaim(Timestamp.of(clock.instant()));
+  }
+
+  @Test
+  void aResyncUncoversWhatAForgottenMarkerHides() throws Exception {
+    VersionId version = first.put();
+    VersionId marker = first.delete();
+    first.walk();
+    removeUnsent(marker);
+    first.resync();
+    assertThat(second.name.shown()).contains(version);
+    assertThat(second.name.versions()).containsExactly(marker, version);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResyncLeavesAMarkerThatIsNewOrMayBeOnItsWayHere(boolean isBothWays) throws Exception {
+    first.put();
+    first.walk();
+    second.delete();
+    if (isBothWays) {
+      var back = new Inflow(first.mirror.targetId(), "c".repeat(16), first.mirror.begun());
+      first.settings.set(back.name(), back.text());
+      clock.advance(Duration.ofDays(8));
+    }
+    first.resync();
+    assertThat(second.name.shown()).isEmpty();
+  }
+
+  /// The source cannot tell this from a loss, after which the replica is the only copy.
+  @Test
+  void aReplicaWhoseRemovalIsForgottenIsNamedAndStaysCurrent() throws Exception {
+    VersionId stays = first.put();
+    VersionId removed = first.put();
+    first.walk();
+    removeUnsent(removed);
+    assertThat(first.compare(Optional.empty()).kind()).isEqualTo(Compared.Kind.DIFFERENT);
+    first.resync();
+    assertThat(first.refused).containsExactly(stays);
+    assertThat(second.name.shown()).contains(removed);
+    first.name.makeCurrent(stays, first.name.next(false));
+    first.walk();
+    assertThat(second.name.shown()).contains(stays);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  void aWriteThatArrivesDuringTheQuestionIsNotHidden(int beforeRead) throws Exception {
+    second.mirrorTo(first, Option.MARKERS);
+    first.put();
+    VersionId removed = first.put();
+    first.walk();
+    first.remove(removed);
+    clock.advance(Duration.ofMinutes(1));
+    VersionId written = second.put();
+    int arrival = first.name.reads + beforeRead;
+    first.name.meanwhile =
+        () -> {
+          if (first.name.reads == arrival) {
+            first.name.meanwhile = () -> {};
+            assertThatCode(() -> second.send(written)).doesNotThrowAnyException();
+          }
+        };
+    var _ = catchThrowable(() -> first.send(removed));
+    first.name.meanwhile = () -> {};
+    second.walk();
+    first.walk();
+    assertThat(List.of(first.name.shown(), second.name.shown())).containsOnly(Optional.of(written));
+  }
+
+  @Test
+  void aVersionThatWasRefusedInAResyncComesBackByARetry() throws Exception {
+    VersionId version = first.put();
+    first.walk();
+    destroy(second);
+    Channel open = first.line;
+    first.line = (ask, body) -> new Receipt(Receipt.Kind.REFUSED, "No right.");
+    first.resync();
+    first.line = open;
+    assertThat(first.walk()).isEmpty();
+    assertThat(second.name.ids()).containsExactly(version.toString());
+  }
+
+  @Test
+  void anEarlierReleaseThatTakesNoVersionBackIsNotInSync() throws Exception {
+    VersionId removed = first.put();
+    VersionId changed = first.put();
+    first.walk();
+    second.remove(removed);
+    second.set(changed, Register.TAGS, "k=v");
+    Channel open = first.line;
+    first.line =
+        (ask, body) -> {
+          String known = Json.text(first.message(ask)).replace(",\"revives\":true", "");
+          Receipt receipt = open.ask(Json.read(known.getBytes(UTF_8), Message.class).ask());
+          return new Receipt(receipt.kind(), receipt.text());
+        };
+    first.resync();
+    assertThat(first.refused).containsExactly(removed);
+    assertThat(first.walk()).containsExactly(removed);
+    first.line = open;
+    assertThat(first.walk()).isEmpty();
+    assertThat(second.name.ids()).containsExactly(changed.toString(), removed.toString());
   }
 
   @Test
