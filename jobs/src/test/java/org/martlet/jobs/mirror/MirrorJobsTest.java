@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.json.Golden;
+import org.martlet.common.json.Json;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.MirrorFinding;
@@ -35,10 +36,12 @@ import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.BucketImport;
+import org.martlet.storageservice.mirror.Compared;
 import org.martlet.storageservice.mirror.MirrorGaps;
 import org.martlet.storageservice.mirror.MirrorRefusals;
 import org.martlet.storageservice.mirror.MirrorRefusals.Refusals;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
+import org.martlet.storageservice.mirror.Surplus;
 
 class MirrorJobsTest {
   private volatile Instant now = Instant.parse("2027-01-10T00:00:00Z");
@@ -343,19 +346,33 @@ class MirrorJobsTest {
     assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
   }
 
-  @Test
-  void aDisabledRuleKeepsItsRemovalsForThirtyDays() throws Exception {
+  private void disableRule(MirrorRule.Option... options) {
+    MirrorRule on = MirrorRule.forAll(options);
+    var off =
+        new MirrorRule(on.id(), false, 0, on.filter(), on.options(), "", "", Map.of(), daysAgo(0));
+    sides.store(sides.mirror().withRules(List.of(off.withOrigin(daysAgo(0))), daysAgo(-1)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMOVALS", "MARKERS"})
+  void aDisabledRuleKeepsItsRemovalsForThirtyDays(MirrorRule.Option option) throws Exception {
     after(0);
     Timestamp held = daysAgo(2);
-    MirrorRule on = sides.mirror().rules().getFirst();
-    var off =
-        new MirrorRule(on.id(), false, 0, on.filter(), on.options(), "", "", Map.of(), daysAgo(-1));
-    sides.store(sides.mirror().withRules(List.of(off.withOrigin(daysAgo(0))), daysAgo(-1)));
+    disableRule(option);
     after(29);
     assertThat(status().state()).isEqualTo(MirrorState.PAUSED);
     assertThat(sides.mirror().completeUntil()).isEqualTo(held);
     after(7);
     assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(2));
+  }
+
+  @Test
+  void rulesThatAreDisabledInTurnsKeepNoTombstoneForLonger() throws Exception {
+    for (int turn = 0; turn < 5; turn++) {
+      disableRule(MirrorRule.Option.REMOVALS);
+      after(20);
+    }
+    assertThat(sides.mirror().completeUntil()).isEqualTo(daysAgo(32));
   }
 
   @Test
@@ -440,6 +457,46 @@ class MirrorJobsTest {
     sides.sent.addAll(sides.rows.keySet());
     assertThat(verify().done()).isTrue();
     assertThat(status().differences()).isZero();
+  }
+
+  private static Surplus.Found there(String name, Compared.Kind kind) {
+    return new Surplus.Found(name, "1799539200.00000", new Compared(kind, ""));
+  }
+
+  @Test
+  void aRowOfTheDestinationThatCannotBeComparedIsNamed() throws Exception {
+    after(0);
+    sides.surplus.add(there("unreadable", Compared.Kind.DIFFERENT));
+    assertThat(verify().findings()).extracting(MirrorFinding::name).containsExactly("unreadable");
+  }
+
+  @Test
+  void aComparisonGoesOnWithItsReportInARecordThatEarlierReleasesRead() throws Exception {
+    after(0);
+    sides.surplus.add(there("x", Compared.Kind.CHANGED_THERE));
+    sides.surplus.add(there("y", Compared.Kind.LEFT_OUT));
+    sides.isDownAt = "y"::equals;
+    assertThat(verify().done()).isFalse();
+    // The last heartbeats of that proxy were lost.
+    store.update(
+        sides.listed.getFirst(),
+        WalkStore.Purpose.VERIFY,
+        old ->
+            old.map(
+                walk ->
+                    walk.at(
+                        WalkProgress.START.in(WalkProgress.Phase.LISTING), walk.waiting(), "")));
+    sides.isDownAt = name -> false;
+    assertThat(verify())
+        .extracting(
+            Verification::seen,
+            Verification::changedThere,
+            Verification::leftOut,
+            Verification::pages)
+        .containsExactly(4L, 1L, 1L, 2);
+    byte[] stored = walks.all.get("verify/" + sides.listed.getFirst().name());
+    assertThat(Json.MAPPER.readTree(stored).get("progress").propertyNames())
+        .containsExactly("phase", "name", "version", "seen", "changed", "unlisted", "findings");
   }
 
   /// Returns when the comparison is done, or waits.
