@@ -351,7 +351,7 @@ groups:
     rules:
       - alert: MartletServerErrors
         expr: |
-          sum by (instance) (rate(martlet_http_requests_total{server="proxy",code=~"5..",code!="501"}[5m])) / sum by (instance) (rate(martlet_http_requests_total{server="proxy"}[5m])) > 0.01 and sum by (instance) (rate(martlet_http_requests_total{server="proxy",code=~"5..",code!="501"}[5m])) > 0.1
+          sum by (instance) (rate(martlet_http_requests_total{server=~"proxy|s3",code=~"5..",code!="501"}[5m])) / sum by (instance) (rate(martlet_http_requests_total{server=~"proxy|s3"}[5m])) > 0.01 and sum by (instance) (rate(martlet_http_requests_total{server=~"proxy|s3",code=~"5..",code!="501"}[5m])) > 0.1
         for: 5m
         labels:
           severity: critical
@@ -362,7 +362,7 @@ groups:
 
       - alert: MartletSlowReads
         expr: |
-          histogram_quantile(0.99, sum by (instance, le) (rate(martlet_http_first_byte_seconds_bucket{server="proxy",verb="GET",resource="object"}[5m]))) > 1
+          histogram_quantile(0.99, sum by (instance, le) (rate(martlet_http_first_byte_seconds_bucket{server=~"proxy|s3",verb="GET",resource="object"}[5m]))) > 1
         for: 10m
         labels:
           severity: warning
@@ -373,7 +373,7 @@ groups:
 
       - alert: MartletSlowWrites
         expr: |
-          histogram_quantile(0.99, sum by (instance, le) (rate(martlet_http_request_duration_seconds_bucket{server="proxy",verb="PUT",resource="object",status="2xx"}[5m]))) > 10
+          histogram_quantile(0.99, sum by (instance, le) (rate(martlet_http_request_duration_seconds_bucket{server=~"proxy|s3",verb="PUT",resource="object",status="2xx"}[5m]))) > 10
         for: 10m
         labels:
           severity: warning

@@ -208,7 +208,7 @@ class MetricsIT {
   }
 
   /// All expressions, each with the labels that its legend shows.
-  private static Map<String, Set<String>> named() throws IOException {
+  static Map<String, Set<String>> named() throws IOException {
     Map<String, Set<String>> named = new LinkedHashMap<>();
     Matcher rule = RULE_EXPRESSION.matcher(Files.readString(ALERTS));
     while (rule.find()) {

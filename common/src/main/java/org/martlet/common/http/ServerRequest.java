@@ -50,6 +50,9 @@ public interface ServerRequest {
   /// Sets the storage policy of the request for the metrics; call this before the answer.
   default void concerns(int policyIndex) {}
 
+  /// Says for the metrics what the request is about, where its path does not tell.
+  default void addresses(UrlForm.Resource resource) {}
+
   /// The body's declared length, or -1 for chunked; never negative otherwise.
   default long declaredLength() {
     return request().body().length();

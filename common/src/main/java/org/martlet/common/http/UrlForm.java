@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// The structure of a server's URLs, by which requests are counted.
 public enum UrlForm {
-  /// `/v1/<account>[/<container>[/<object>]]`; everything else is outside the API.
+  /// `/v1/<account>[/<container>[/<object>]]`; the S3 API tells what its requests are about.
   PUBLIC {
     @Override
     public Resource resource(String target) {
@@ -15,7 +15,8 @@ public enum UrlForm {
   },
 
   /// `/<device>/<partition>/<account>[/<container>[/<object>]]`, `/<device>` for a batch,
-  /// `/<device>/replication/…`; pages for operators are outside the API.
+  /// `/<device>/replication/…` and `/<device>/fragments/…`; pages for operators are outside the
+  /// API.
   STORAGE {
     @Override
     public Resource resource(String target) {
@@ -25,6 +26,11 @@ public enum UrlForm {
       }
       if (target.startsWith("/replication/", device)) {
         return Resource.REPLICATION;
+      }
+      if (target.startsWith("/fragments/", device)) {
+        return target.startsWith("/fragments/fragment?", device)
+            ? Resource.OBJECT
+            : Resource.REPLICATION;
       }
       return target.startsWith("/recon/") || target.startsWith("/rings/")
           ? Resource.OTHER

@@ -27,8 +27,6 @@ public record ClientFigures(
 
   private static final Set<String> SERVERS = Set.of("proxy", "s3");
   private static final Set<String> RESOURCES = Set.of("account", "container", "object");
-  private static final Set<String> OF_OBJECTS = Set.of("object", "other");
-  private static final Set<String> NO_POLICY = Set.of("none", "null");
 
   /// The requests to the proxy of this process since its start, from its metrics.
   public static ClientFigures of(MeterRegistry registry) {
@@ -52,8 +50,7 @@ public record ClientFigures(
   private static SortedMap<Long, Long> histogram(Search timers) {
     SortedMap<Long, Long> counts = new TreeMap<>();
     for (Timer timer : timers.timers()) {
-      if (isOfClients(timer.getId())
-          && OF_OBJECTS.contains(String.valueOf(timer.getId().getTag("resource")))) {
+      if (isOfClients(timer.getId()) && "object".equals(timer.getId().getTag("resource"))) {
         for (CountAtBucket bucket : timer.takeSnapshot().histogramCounts()) {
           counts.merge(
               (long) bucket.bucket(TimeUnit.MILLISECONDS), (long) bucket.count(), Long::sum);
@@ -65,14 +62,7 @@ public record ClientFigures(
 
   private static boolean isOfClients(Meter.Id id) {
     return SERVERS.contains(String.valueOf(id.getTag("server")))
-        && (RESOURCES.contains(String.valueOf(id.getTag("resource"))) || isOfBuckets(id));
-  }
-
-  /// The metrics know paths of Swift's API only. A request to S3's counts as `other`; at the port
-  /// of both, it has a policy if it reached a bucket.
-  private static boolean isOfBuckets(Meter.Id id) {
-    return "s3".equals(id.getTag("server"))
-        || !NO_POLICY.contains(String.valueOf(id.getTag("policy")));
+        && RESOURCES.contains(String.valueOf(id.getTag("resource")));
   }
 
   private static int code(Meter.Id id) {

@@ -90,10 +90,12 @@ public final class Pipeline implements BlockingHandlers.Blocking {
     hideFutureDate(response.headers(), context.start());
     context.audit().ended(response.status(), response.body().length() >= 0);
     context.policy().ifPresent(request::concerns);
+    context.resource().ifPresent(request::addresses);
     return response;
   }
 
-  /// RFC 9110 §8.8.2.1, but for the usual differences between the clocks of proxies.
+  /// RFC 9110 §8.8.2.1. The dates of objects are rounded up, and must agree with listings. So
+  /// `Date` gives way, for that and for the usual differences between the clocks of proxies.
   private void hideFutureDate(Headers headers, Instant start) {
     String date = headers.get("Last-Modified");
     long modified = date == null ? 0 : HttpDate.parse(date).orElse(0);
@@ -101,6 +103,8 @@ public final class Pipeline implements BlockingHandlers.Blocking {
       Instant now = clock.instant();
       if (modified > now.plus(WitnessedClock.LEAP).getEpochSecond()) {
         headers.set("Last-Modified", HttpDate.format(now.getEpochSecond()));
+      } else if (modified > now.getEpochSecond()) {
+        headers.set("Date", HttpDate.format(modified));
       }
     }
   }

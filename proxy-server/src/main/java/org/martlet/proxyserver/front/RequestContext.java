@@ -17,6 +17,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
+import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.TrustedProxies;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.VersionId;
@@ -84,6 +85,7 @@ public final class RequestContext {
   private BooleanSupplier cutOff = () -> false;
 
   private @Nullable Integer policy;
+  private UrlForm.@Nullable Resource resource;
   private RequestAudit audit;
   private FailureLog failures;
 
@@ -446,6 +448,15 @@ public final class RequestContext {
 
   public void concerns(int policyIndex) {
     this.policy = policyIndex;
+  }
+
+  /// What the request is about, for the metrics; empty if its path tells, as in Swift's API.
+  Optional<UrlForm.Resource> resource() {
+    return Optional.ofNullable(resource);
+  }
+
+  public void addresses(UrlForm.Resource named) {
+    this.resource = named;
   }
 
   /// The work of bucket policies for the client's request and all its further requests.

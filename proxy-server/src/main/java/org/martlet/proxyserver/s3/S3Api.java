@@ -10,6 +10,7 @@ import org.martlet.common.http.LoggedTarget;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.http.UrlForm;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.LoggedTransaction;
@@ -166,6 +167,12 @@ public final class S3Api implements Filter.Next {
       } else {
         Address address = Address.of(context.received(), config.domains());
         address.bucket().ifPresent(context.audit()::addresses);
+        context.addresses(
+            switch (address.scope()) {
+              case SERVICE -> UrlForm.Resource.ACCOUNT;
+              case BUCKET -> UrlForm.Resource.CONTAINER;
+              case OBJECT -> UrlForm.Resource.OBJECT;
+            });
         if (context.method().equals("OPTIONS") && address.bucket().isPresent()) {
           return cors.answer(context);
         }

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Request;
+import org.martlet.common.http.UrlForm;
 
 /// Measures one request, from its head to the end of its answer.
 ///
@@ -22,6 +23,7 @@ final class RequestTrace {
   private final Clock clock;
   private final long began;
   private volatile int policy = ServerMeters.NO_POLICY;
+  private volatile UrlForm.@Nullable Resource resource;
   private int status;
   private long firstByte;
   private boolean over;
@@ -38,6 +40,10 @@ final class RequestTrace {
 
   void concerns(int policyIndex) {
     policy = policyIndex;
+  }
+
+  void addresses(UrlForm.Resource named) {
+    resource = named;
   }
 
   /// The head of the answer was written.
@@ -73,7 +79,7 @@ final class RequestTrace {
       return;
     }
     over = true;
-    RequestMeters counted = meters.of(request, policy);
+    RequestMeters counted = meters.of(request, resource, policy);
     long took = clock.monotonicTime() - began;
     counted.count(code, took, received, sent);
     if (!whole) {

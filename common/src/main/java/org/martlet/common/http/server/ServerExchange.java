@@ -16,6 +16,7 @@ import org.martlet.common.http.LoggedTarget;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.wire.BadMessage;
 import org.martlet.common.http.wire.BodyDecoder;
 import org.martlet.common.http.wire.BodyWriter;
@@ -269,6 +270,11 @@ final class ServerExchange implements ServerRequest, IncomingBody.Source, BodyWr
   @Override
   public void concerns(int policyIndex) {
     trace.concerns(policyIndex);
+  }
+
+  @Override
+  public void addresses(UrlForm.Resource resource) {
+    trace.addresses(resource);
   }
 
   private long sentBytes() {

@@ -109,10 +109,11 @@ public final class ServerMeters {
 
   /// The meters for requests with these properties.
   ///
+  /// @param named null if the path tells it
   /// @param policy its index, or [#NO_POLICY]
-  RequestMeters of(Request request, int policy) {
+  RequestMeters of(Request request, UrlForm.@Nullable Resource named, int policy) {
     Verb verb = Verb.of(request.method());
-    UrlForm.Resource resource = urls.resource(request.target());
+    UrlForm.Resource resource = named == null ? urls.resource(request.target()) : named;
     int slot = policy < 0 ? 0 : Math.min(policy, MAX_POLICY + 1) + 1;
     AtomicReferenceArray<RequestMeters> byPolicy =
         Objects.requireNonNull(Objects.requireNonNull(series.get(verb)).get(resource));
