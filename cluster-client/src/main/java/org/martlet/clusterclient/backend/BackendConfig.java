@@ -3,6 +3,7 @@ package org.martlet.clusterclient.backend;
 import java.time.Duration;
 import org.martlet.clusterclient.quorum.WriteQuorum;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.runtime.RequestDeadline;
 
 /// How a client treats the storage servers.
 ///
@@ -115,7 +116,7 @@ public record BackendConfig(
   public static BackendConfig defaults() {
     return new BackendConfig(
         Duration.ofSeconds(1),
-        Duration.ofSeconds(10),
+        RequestDeadline.OF_DEVICE,
         Duration.ofMillis(500),
         10,
         Duration.ofSeconds(60),

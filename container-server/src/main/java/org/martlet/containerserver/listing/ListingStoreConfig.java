@@ -1,6 +1,7 @@
 package org.martlet.containerserver.listing;
 
 import java.time.Duration;
+import org.martlet.common.runtime.RequestDeadline;
 
 /// The limits of one device's listing store.
 ///
@@ -11,7 +12,7 @@ import java.time.Duration;
 public record ListingStoreConfig(
     int queueRows, int groupRows, Duration busyAfter, Duration hungAfter) {
   public static final ListingStoreConfig DEFAULT =
-      new ListingStoreConfig(50_000, 4_000, Duration.ofSeconds(2), Duration.ofSeconds(10));
+      new ListingStoreConfig(50_000, 4_000, RequestDeadline.IN_QUEUE, RequestDeadline.OF_DEVICE);
 
   public ListingStoreConfig {
     if (queueRows < 1 || groupRows < 1) {

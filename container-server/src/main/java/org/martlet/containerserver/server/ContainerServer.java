@@ -230,7 +230,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     buckets.start();
     Duration wait = config.requests().queueWait();
     Duration commit = config.store().busyAfter();
-    long tick = Math.max(1, (wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4);
+    long tick = Math.clamp((wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4, 1, 500);
     timer.scheduleWithFixedDelay(this::refuseOverdue, tick, tick, TimeUnit.MILLISECONDS);
   }
 

@@ -6,6 +6,7 @@ import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.runtime.DeviceLane;
+import org.martlet.common.runtime.RequestDeadline;
 
 /// The most work that a server accepts at once.
 ///
@@ -29,7 +30,7 @@ public record RequestLimits(
       new RequestLimits(
           4,
           1_024,
-          Duration.ofSeconds(2),
+          RequestDeadline.IN_QUEUE,
           ByteSize.ofMiB(64),
           ByteSize.ofMiB(64),
           10_000,

@@ -227,6 +227,10 @@ public final class Survey {
                 told.append(
                     "\n  %s: %s"
                         .formatted(one.getKey(), Sheet.shown(reason(one.getValue().fault())))));
+    boolean isSlow =
+        who.values().stream()
+            .allMatch(
+                reply -> String.valueOf(reply.fault()).matches(".*(did not answer|in time).*"));
     boolean distrusts =
         who.values().stream()
             .allMatch(reply -> reply.barrier().equals(Optional.of(Clues.Barrier.CERTIFICATE)));
@@ -235,7 +239,9 @@ public final class Survey {
             + "\n"
             + (distrusts
                 ? "Check this machine's clock, the authority in [tls] of its cluster.toml, and whether the certificates have expired."
-                : "Start Martlet there, or check the network between them and this machine."));
+                : isSlow
+                    ? "They accept connections, so they run, but are overloaded or hang. They may still serve clients."
+                    : "Start Martlet there, or check the network between them and this machine."));
   }
 
   /// Maps every address to the first one of the same process.

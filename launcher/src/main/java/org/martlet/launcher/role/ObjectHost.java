@@ -44,7 +44,12 @@ record ObjectHost(
       LOG.info("device {} counts as a hard disk (store.disk_kind)", name);
     }
     DeviceStoreConfig store =
-        config.store().device(directory).on(kind).forPartPower(ObjectService.partPower(cluster));
+        config
+            .store()
+            .device(directory)
+            .on(kind)
+            .waiting(config.requests().queueWait())
+            .forPartPower(ObjectService.partPower(cluster));
     try {
       LogDeviceStore opened = LogDeviceStore.open(store, environment, progress, budgets.of(name));
       devices.serve(name, opened);

@@ -2,6 +2,7 @@ package org.martlet.objectserver.server;
 
 import java.time.Duration;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.RequestDeadline;
 
 /// The most work that a device accepts at once.
 ///
@@ -14,7 +15,7 @@ public record RequestLimits(int threads, int queue, Duration queueWait, ByteSize
   private static final long MAX_READ = ByteSize.ofMiB(8).bytes();
 
   public static final RequestLimits DEFAULT =
-      new RequestLimits(4, 1024, Duration.ofSeconds(2), ByteSize.ofKiB(512));
+      new RequestLimits(4, 1024, RequestDeadline.IN_QUEUE, ByteSize.ofKiB(512));
 
   public RequestLimits {
     if (threads < 1 || queue < 1 || !queueWait.isPositive()) {

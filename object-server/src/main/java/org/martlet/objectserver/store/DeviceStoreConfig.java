@@ -6,6 +6,7 @@ import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.RequestDeadline;
 
 /// The configuration of one device.
 ///
@@ -60,7 +61,7 @@ public record DeviceStoreConfig(
 
   public DeviceStoreConfig on(DiskKind other) {
     return new DeviceStoreConfig(
-        root, inlineLimit, volumeLimit, space, queue.on(other), background, leafBits, other);
+        root, inlineLimit, volumeLimit, space, queue, background, leafBits, other);
   }
 
   /// See [DeviceStore#longInlineLimit]. A limit that an operator has changed holds for all bodies.
@@ -93,6 +94,12 @@ public record DeviceStoreConfig(
         12);
   }
 
+  /// The same, where a mutation waits for its commit for so long at most.
+  public DeviceStoreConfig waiting(Duration longest) {
+    return new DeviceStoreConfig(
+        root, inlineLimit, volumeLimit, space, queue.waiting(longest), background, leafBits, kind);
+  }
+
   /// Limits for the queue of one committer.
   ///
   /// @param mutations how many may wait
@@ -103,12 +110,8 @@ public record DeviceStoreConfig(
   public record QueueLimits(
       int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit, int mirrorEntries) {
     public static final QueueLimits DEFAULT =
-        new QueueLimits(4096, ByteSize.ofMiB(96), Duration.ofSeconds(2), Duration.ofSeconds(10));
-
-    /// A healthy hard disk stalls for seconds when it spins up, or empties its cache. A refusal
-    /// would waste whole uploads. This is still less than proxies wait.
-    private static final QueueLimits OF_HDD =
-        new QueueLimits(DEFAULT.mutations, DEFAULT.bytes, Duration.ofSeconds(8), DEFAULT.syncLimit);
+        new QueueLimits(
+            4096, ByteSize.ofMiB(96), RequestDeadline.IN_QUEUE, RequestDeadline.OF_DEVICE);
 
     public QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
       this(mutations, bytes, queueWait, syncLimit, 1_000_000);
@@ -118,10 +121,8 @@ public record DeviceStoreConfig(
       return new QueueLimits(mutations, bytes, queueWait, syncLimit, most);
     }
 
-    private QueueLimits on(DiskKind kind) {
-      return kind == DiskKind.HDD && equals(DEFAULT.withMirrorEntries(mirrorEntries))
-          ? OF_HDD.withMirrorEntries(mirrorEntries)
-          : this;
+    private QueueLimits waiting(Duration longest) {
+      return new QueueLimits(mutations, bytes, longest, syncLimit, mirrorEntries);
     }
   }
 

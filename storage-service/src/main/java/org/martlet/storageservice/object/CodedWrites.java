@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import org.martlet.clusterclient.backend.UploadFanout;
@@ -35,28 +36,30 @@ final class CodedWrites {
   private final TimestampSource timestamps;
 
   /// For the one stripe that each upload needs, and for the queues that it can do without.
-  private final SharedMemory needed;
+  private final UploadMemory needed;
 
   private final SharedMemory spare;
 
   /// For the beginnings of bodies of unknown length. Their uploads keep them while they wait for a
   /// stripe, so in one pool they could take all that they wait for.
-  private final SharedMemory beginnings;
+  private final UploadMemory beginnings;
 
   CodedWrites(Coding coding, ObjectConfig config, TimestampSource timestamps, SharedMemory heap) {
     this.coding = coding;
     this.config = config;
     this.timestamps = timestamps;
-    this.needed = heap.pool(heap.left() / 2);
+    Ticker ticker = Ticker.systemTicker();
+    this.needed = new UploadMemory(heap.pool(heap.left() / 2), ticker);
     this.spare = heap.pool(heap.left() / 3);
-    this.beginnings = heap.pool(heap.left() / 3);
+    this.beginnings = new UploadMemory(heap.pool(heap.left() / 3), ticker);
   }
 
   PeekedContent peekable(ObjectTarget target, Content content) {
     return new PeekedContent(content, beginnings.part(payer(target)));
   }
 
-  /// @param waits whether it waits for memory; otherwise a lack of it is a [FragmentsAway]
+  /// @param waits whether it waits for memory; a lack of it is a [FragmentsAway] otherwise, or if
+  ///     slow clients hold it
   /// @throws FragmentsAway only before any of the content is lost
   /// @throws MemoryFailure if it has waited in vain
   Stored put(
@@ -72,7 +75,7 @@ final class CodedWrites {
         content.length() >= 0
             || beginnings.couldGive(PeekedContent.memoryFor(policy.replicateBelow())),
         "The heap is too small for replicate_below.");
-    requireMemory(content.peek(policy.replicateBelow(), patience), waits);
+    content.peek(policy.replicateBelow(), patience);
     if (content.length() >= 0 && content.length() < policy.replicateBelow()) {
       return records.put(target, object, content);
     }
@@ -93,7 +96,7 @@ final class CodedWrites {
             content.length(),
             object.attributes().contains(Attributes.CRYPTO),
             target.transactionId());
-    try (SharedMemory.Part stripe = needed.part(payer(target));
+    try (UploadMemory.Part stripe = needed.part(payer(target));
         SharedMemory.Part queues = spare.part(payer(target));
         FragmentUpload upload =
             coding
@@ -103,7 +106,7 @@ final class CodedWrites {
                     () ->
                         new FragmentsAway(
                             "The policy " + policy.name() + " has no ring that fits it."))) {
-      requireMemory(stripe.await(upload.memory(1), patience), waits);
+      stripe.take(upload.memory(1), patience);
       long queue = Math.min(config.replicaQueue().bytes(), QUEUED_STRIPES * Scheme.UNIT);
       boolean fits = queues.take(upload.memory(queue) - upload.memory(1));
       require(
@@ -111,7 +114,9 @@ final class CodedWrites {
           "Too few devices of the policy " + policy.name() + " take fragments.");
       requireMajority(target);
       NewObject record =
-          object.with(send(upload, object, content), Optional.empty()).withLater(Headers::new);
+          object
+              .with(send(upload, object, content, stripe), Optional.empty())
+              .withLater(Headers::new);
       Stored stored = records.put(target, record, new NoBytes(content.etag()));
       upload.committed();
       return stored;
@@ -131,9 +136,11 @@ final class CodedWrites {
   /// Devices commit their fragments only after the content has shown its ETag and checksums.
   ///
   /// @return the attributes of the record
-  private Headers send(FragmentUpload upload, NewObject object, Content content)
+  private Headers send(
+      FragmentUpload upload, NewObject object, Content content, UploadMemory.Part stripe)
       throws InterruptedException {
-    for (Chunk chunk = content.read(); chunk.size() > 0; chunk = content.read()) {
+    UploadMemory.Read<Chunk> paced = () -> stripe.read(content::read, Chunk::size);
+    for (Chunk chunk = paced.get(); chunk.size() > 0; chunk = paced.get()) {
       if (!upload.write(chunk)) {
         throw failure(upload);
       }
@@ -172,13 +179,6 @@ final class CodedWrites {
   private static void require(boolean holds, String otherwise) {
     if (!holds) {
       throw new FragmentsAway(otherwise);
-    }
-  }
-
-  private static void requireMemory(boolean isThere, boolean hasWaited) {
-    if (!isThere) {
-      String why = "Too many uploads run at once. Send fewer at a time.";
-      throw hasWaited ? new MemoryFailure(why) : new FragmentsAway(why);
     }
   }
 

@@ -4,19 +4,18 @@ import java.time.Duration;
 import java.util.Optional;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.model.ByteSize;
-import org.martlet.storageservice.container.SharedMemory;
 
 /// A body whose beginning may be read to learn whether it is short, before a store gets it. Always
 /// close it.
 final class PeekedContent implements Content, AutoCloseable {
   private final Content content;
-  private final SharedMemory.Part memory;
+  private final UploadMemory.Part memory;
   private boolean isPeeked;
   private Optional<byte[]> whole = Optional.empty();
   private long given;
   private long paid;
 
-  PeekedContent(Content content, SharedMemory.Part memory) {
+  PeekedContent(Content content, UploadMemory.Part memory) {
     this.content = content;
     this.memory = memory;
   }
@@ -24,16 +23,18 @@ final class PeekedContent implements Content, AutoCloseable {
   /// Makes the [#length] known if it is below a size.
   ///
   /// @param patience how long to wait for [#memoryFor] that size
-  /// @return false if there is no memory for that
-  boolean peek(long size, Duration patience) throws InterruptedException {
+  /// @throws FragmentsAway as [UploadMemory.Part#take] does
+  void peek(long size, Duration patience) throws InterruptedException {
     if (content.length() >= 0) {
-      return true;
+      return;
     }
-    if (!memory.await(memoryFor(size), patience)) {
-      return false;
-    }
-    paid = whole(new ByteSize(size)).map(bytes -> (long) bytes.length).orElse(size);
-    return memory.resize(Math.min(paid, size));
+    memory.take(memoryFor(size), patience);
+    paid =
+        memory
+            .read(() -> whole(new ByteSize(size)), any -> 0)
+            .map(bytes -> (long) bytes.length)
+            .orElse(size);
+    memory.shrink(Math.min(paid, size));
   }
 
   /// The bytes are copied once when their number is known.

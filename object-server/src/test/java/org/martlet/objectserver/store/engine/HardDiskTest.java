@@ -150,8 +150,8 @@ class HardDiskTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"HDD, 7, true", "HDD, 9, false", "SSD, 3, false"})
-  void changesOutlastAStallOfAHardDisk(DiskKind kind, int seconds, boolean isStored)
+  @CsvSource({"HDD, 8, true", "HDD, 10, false", "SSD, 8, true", "SSD, 10, false"})
+  void changesOutlastAStallWhileAProxyWaits(DiskKind kind, int seconds, boolean isStored)
       throws Exception {
     try (DeviceStore store = machine.open(Machine.config().on(kind))) {
       store.submit(Samples.put(0, 10, new byte[1])).join();
