@@ -12,7 +12,7 @@ import { byBytes, shown } from '../words.js';
  * @typedef {{user: string, account: string, role: Role, owner: boolean, account_prefix: string,
  *   providers: Provider[]}} Me
  * @typedef {{user: string, groups: string[], created?: string, key_created?: string, valid?: boolean,
- *   disabled?: boolean}} User
+ *   disabled?: boolean, member_of?: string[]}} User
  * @typedef {{name: string, built_in: boolean, users: string[], groups: string[]}} Policy
  * @typedef {{group: string, members: string[]}} Group
  * @typedef {{me: Me, account: string, users: User[], policies: Policy[], groups?: Group[]}} Directory of one account

@@ -5,7 +5,7 @@ import { Loaded, useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
 import { Table } from '../page/table.js';
 import { shown, when } from '../words.js';
-import { accountOf, linkTo, roleOf, seesAll, usersOf, withoutRoles } from './directory.js';
+import { accountOf, linkTo, roleOf, seesAll, sorted, usersOf, withoutRoles } from './directory.js';
 import { toGroup, toUser } from './links.js';
 import { Head, listed, useFound } from './parts.js';
 import { MadeKey, NewUser } from './user-forms.js';
@@ -13,12 +13,15 @@ import { UserPage } from './user.js';
 
 /** @import {Me, Page, User} from './directory.js' */
 
+/** Both kinds. @param {User} user */
+const groupsOf = ({ groups, member_of: ofAccount = [] }) => sorted([...withoutRoles(groups), ...ofAccount]);
+
 /** @param {User} user */
-const row = ({ user, groups, created, valid, disabled }) => [
+const row = ({ user, groups, member_of, created, valid, disabled }) => [
   html`${toUser(user)}${valid === false && html` <span class="wrong">cannot sign in</span>`}${disabled
     && html` <span class="wrong">disabled</span>`}`,
   roleOf(groups),
-  listed(withoutRoles(groups).map(group => toGroup(group, accountOf(user)))),
+  listed(groupsOf({ user, groups, member_of }).map(group => toGroup(group, accountOf(user)))),
   created ? when(new Date(created)) : 'in proxy-server.toml',
 ];
 
@@ -26,7 +29,7 @@ const row = ({ user, groups, created, valid, disabled }) => [
 function List({ me }) {
   const state = useLoaded(() => usersOf(seesAll(me) ? '' : me.account)), users = state.value;
   const { found, field, rest } =
-    useFound('Find users', users ?? [], one => [one.user, roleOf(one.groups), ...withoutRoles(one.groups)].join(' '));
+    useFound('Find users', users ?? [], one => [one.user, roleOf(one.groups), ...groupsOf(one)].join(' '));
   const create = async () => {
     const made = await open(NewUser, { me, users: users ?? [] });
     if (!made) return;

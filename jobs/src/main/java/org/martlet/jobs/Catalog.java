@@ -10,7 +10,7 @@ import org.martlet.common.protocol.VersionId;
 ///
 /// - Errors: a [org.martlet.storageservice.container.Failure] if too few servers answer.
 /// - Threads: any; blocks.
-interface Catalog {
+interface Catalog extends BucketDirectory {
   /// A row of a container. It may be a delete marker.
   ///
   /// @param bytes without those of its segments
@@ -30,11 +30,6 @@ interface Catalog {
       return version.isNull() ? path.toString() : path + ", version " + version;
     }
   }
-
-  /// In any order that stays the same.
-  List<String> accounts(String after) throws InterruptedException;
-
-  List<String> containers(String account, String after) throws InterruptedException;
 
   /// The next versions in the position's container.
   List<Entry> versions(Progress.Position after) throws InterruptedException;

@@ -87,6 +87,7 @@ record AccessControl(
         users(),
         stored.keys(),
         stored.policies(),
+        stored.removed(),
         sessions.federation()::isExternal,
         authorizer,
         clock);

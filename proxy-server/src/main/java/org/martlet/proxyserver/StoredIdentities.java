@@ -1,10 +1,13 @@
 package org.martlet.proxyserver;
 
+import java.util.Optional;
+import org.martlet.jobs.ClusterCatalog;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.federation.FederatedKeys;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.proxyserver.auth.manage.RemovedUsers;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
 import org.martlet.proxyserver.auth.policy.PolicyFlags;
@@ -23,7 +26,8 @@ record StoredIdentities(
     Sessions sessions,
     AccessKeys keys,
     AccountKeys lent,
-    IdentityPolicies policies) {
+    IdentityPolicies policies,
+    RemovedUsers removed) {
   static StoredIdentities of(
       ProxyServerConfig config,
       ClusterSettings cluster,
@@ -64,7 +68,12 @@ record StoredIdentities(
             PolicyFlags.of(services.accounts(), services.cache(), around.clock()),
             auth::storageAccount,
             around,
-            Thread::sleep));
+            Thread::sleep),
+        new RemovedUsers(
+            own.in(AccessKeys.Place.ACCOUNT, RemovedUsers.CONTAINER),
+            new ClusterCatalog(services.storage(), "removed-users", bucket -> Optional.empty()),
+            services.cache(),
+            auth));
   }
 
   /// Whether a group may have a stored member, or one that the account has given it.

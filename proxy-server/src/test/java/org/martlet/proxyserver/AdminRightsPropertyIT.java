@@ -38,6 +38,7 @@ import tools.jackson.databind.JsonNode;
 /// - the storage servers have only changes that `docs/use/members.md` allows the caller, whatever
 ///   the response said
 /// - the caller reaches no bucket that it did not reach at the beginning
+/// - the operators' keys still sign
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
 @Tag("simulations")
@@ -225,6 +226,7 @@ class AdminRightsPropertyIT {
     for (String login : tokens.keySet()) {
       reached.put(login, reach(tokens.get(login)));
     }
+    AdminSender boss = adminKey("test:boss");
     Set<String> met = new HashSet<>();
     for (Step step : steps(Maps.filterValues(tokens, one -> one != root), new Random(seed))) {
       Caller by = step.by;
@@ -247,6 +249,9 @@ class AdminRightsPropertyIT {
       }
       if (!before.equals(after)) {
         assertThat(reach(tokens.get(by.login))).as(about).isEqualTo(reached.get(by.login));
+        assertThat(boss.send(http, "iam POST / Version=2010-05-08&Action=ListGroups").statusCode())
+            .as(about)
+            .isEqualTo(200);
       }
     }
     assertThat(met)
@@ -309,12 +314,6 @@ class AdminRightsPropertyIT {
       return states.stream().allMatch(user -> controls(by, user.path("user").asString(), user));
     }
     List<String> users = states.stream().map(key -> key.path("user").asString()).toList();
-    // Owners may disable every key of their account.
-    if (by.power == Power.OWNER
-        && users.getFirst().startsWith(by.account() + ":")
-        && users.getLast().equals("disabled/" + users.getFirst())) {
-      return true;
-    }
     return users.stream()
         .map(user -> user.replace("disabled/", ""))
         .allMatch(

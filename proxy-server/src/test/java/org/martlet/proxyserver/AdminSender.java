@@ -26,7 +26,7 @@ record AdminSender(ProxyFixture proxy, String id, String secret, String token) {
   private static final MessageCipher CIPHER = new MessageCipher(CipherSuite::key, new Random(1));
 
   /// @param line `API METHOD TARGET [BODY]`, with the query in order and single quotes in JSON. The
-  ///     API is `martlet`, `iam`, `sts`, `mc`, or `mc*` to encrypt the body
+  ///     API is `martlet`, `iam`, `sts`, `s3`, `mc`, or `mc*` to encrypt the body
   HttpResponse<String> send(HttpClient http, String line) throws Exception {
     String[] words = (line + " ").split(" ", 4);
     String api = words[0];
@@ -42,7 +42,9 @@ record AdminSender(ProxyFixture proxy, String id, String secret, String token) {
     URI url = URI.create("http://127.0.0.1:" + proxy.port() + root + words[2].replace(":", "%3A"));
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url).method(words[1], HttpRequest.BodyPublishers.ofByteArray(body));
-    if (root.isEmpty()) {
+    if (api.equals("s3")) {
+      request.header("X-Amz-Content-Sha256", Sha256.hex(body));
+    } else if (root.isEmpty()) {
       request.header("Content-Type", "application/x-www-form-urlencoded");
     }
     (id.isEmpty()

@@ -22,6 +22,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.recon.AccountsPage;
 import org.martlet.common.recon.DeviceFormat;
 
 /// One storage server in memory: accounts, containers and objects as a proxy expects them, no
@@ -76,6 +77,9 @@ final class FakeStorage implements HttpHandler {
     if (request.rawPath().endsWith("/replication/format")) {
       return CompletableFuture.completedFuture(Response.json(new DeviceFormat(format, format)));
     }
+    if (request.rawPath().endsWith(AccountsPage.PATH)) {
+      return CompletableFuture.completedFuture(Response.json(accounts(request)));
+    }
     transactions.add(request.headers().getOr("X-Trans-Id", "-"));
     String path =
         URLDecoder.decode(
@@ -110,6 +114,17 @@ final class FakeStorage implements HttpHandler {
                   : delete(path, request));
       default -> CompletableFuture.completedFuture(read(path, request));
     };
+  }
+
+  /// All on the first page.
+  private AccountsPage accounts(Request request) {
+    boolean isFirst = QueryString.parse(request.rawQuery()).getOr("from", "").matches("0+");
+    return new AccountsPage(
+        stored.keySet().stream()
+            .filter(path -> isFirst && path.lastIndexOf('/') == 0)
+            .map(path -> new AccountsPage.Account(path.substring(1), 0, 0, 0, Map.of()))
+            .toList(),
+        null);
   }
 
   private Response delete(String path, Request request) {

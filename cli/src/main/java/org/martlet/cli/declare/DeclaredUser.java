@@ -116,8 +116,17 @@ record DeclaredUser(
               }));
     }
     if (!hasKey) {
-      plan.add(
-          step("key", List.of(), List.of(), () -> api.setKey(login, key.orElseThrow().reveal())));
+      plan.add(step("key", List.of(), List.of(), () -> setKey(plan)));
+    }
+  }
+
+  /// The access key with the user's name may follow the password, but the file has the last word.
+  private void setKey(Plan plan) throws Refused {
+    plan.api().setKey(login, key.orElseThrow().reveal());
+    for (DeclaredKey declared : plan.file().keys()) {
+      if (declared.user().equals(login) && declared.id().equals(OwnUsers.nameOf(login))) {
+        declared.restore(plan.api());
+      }
     }
   }
 
@@ -137,9 +146,10 @@ record DeclaredUser(
     return plan.api().users(login).stream().anyMatch(User::disabled);
   }
 
-  private void addCreation(Plan plan, List<String> groups) {
+  private void addCreation(Plan plan, List<String> groups) throws Refused {
+    boolean isSameUser = keepAccessKeys || !plan.api().keys(login).isEmpty();
     NewUser wanted =
-        new NewUser(login, groups, key.map(Secret::reveal), disabled.orElse(false), true);
+        new NewUser(login, groups, key.map(Secret::reveal), disabled.orElse(false), isSameUser);
     List<String> words = new ArrayList<>(groups);
     if (disabled.orElse(false)) {
 

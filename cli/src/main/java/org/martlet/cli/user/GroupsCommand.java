@@ -1,5 +1,6 @@
 package org.martlet.cli.user;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,7 +80,11 @@ public final class GroupsCommand extends CommandGroup {
     @Option(names = "--json", description = "Print one JSON object per line, one for each group.")
     private boolean json;
 
-    record Line(String group, boolean disabled, List<String> members) {}
+    record Line(
+        String group,
+        boolean disabled,
+        List<String> members,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean locksOut) {}
 
     @Override
     void run(UserApi api, PrintWriter out) throws UserApi.Refused {
@@ -87,14 +92,22 @@ public final class GroupsCommand extends CommandGroup {
       Set<String> disabled = Set.copyOf(api.disabledGroups(account));
       Map<String, List<String>> members = members(api, account);
       disabled.forEach(group -> members.putIfAbsent(group, List.of()));
+      List<String> locking =
+          disabled.isEmpty()
+              ? List.of()
+              : api.groups(account).stream()
+                  .filter(GroupRequests.Group::locksOut)
+                  .map(GroupRequests.Group::group)
+                  .toList();
       List<List<String>> rows = new ArrayList<>();
       rows.add(List.of("group", "state", "members"));
       members.forEach(
           (group, users) -> {
             boolean isDisabled = disabled.contains(group);
-            rows.add(List.of(group, isDisabled ? "disabled" : "enabled", String.join(" ", users)));
+            String off = locking.contains(group) ? "disabled, members locked out" : "disabled";
+            rows.add(List.of(group, isDisabled ? off : "enabled", String.join(" ", users)));
             if (json) {
-              out.println(Json.text(new Line(group, isDisabled, users)));
+              out.println(Json.text(new Line(group, isDisabled, users, locking.contains(group))));
             }
           });
       if (!json) {

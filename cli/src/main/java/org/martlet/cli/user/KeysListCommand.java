@@ -74,11 +74,11 @@ final class KeysListCommand extends LoginCommand {
       return "nothing, user disabled";
     }
     if (key.admin()) {
-      return "all, administer";
+      return "as its user, admin key";
     }
     if (key.readOnly()) {
       return key.policy().isPresent() ? "read, by policy" : "read";
     }
-    return key.policy().isPresent() ? "by policy" : "all";
+    return key.policy().isPresent() ? "by policy" : "as its user";
   }
 }

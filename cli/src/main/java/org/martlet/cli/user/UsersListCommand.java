@@ -3,6 +3,8 @@ package org.martlet.cli.user;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
 import org.martlet.proxyserver.auth.api.UserRequests.User;
@@ -49,7 +51,9 @@ final class UsersListCommand extends LoginCommand {
   private static List<String> row(User user) {
     return List.of(
         user.user(),
-        String.join(" ", user.groups()),
+        Stream.concat(user.groups().stream(), user.memberOf().stream())
+            .distinct()
+            .collect(Collectors.joining(" ")),
         user.created().toString(),
         user.keyCreated().toString(),
         canLogIn(user));

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.control.operator.Sheet;
+import org.martlet.proxyserver.auth.api.UserRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set-groups",
     mixinStandardHelpOptions = true,
-    description = "Put a user into these groups, and take the user out of all others.",
+    description = "Put a user into these cluster groups, and take the user out of all others.",
     footer = {"", UserCommand.EXIT_CODES})
 final class UsersSetGroupsCommand extends LoginCommand {
   @Parameters(index = "0", paramLabel = "[ACCOUNT:]USER", description = "The user.")
@@ -21,7 +22,7 @@ final class UsersSetGroupsCommand extends LoginCommand {
   @Parameters(
       index = "1..*",
       paramLabel = "GROUP",
-      description = "All groups of the user from now on; none if you name none.")
+      description = "All cluster groups of the user from now on; none if you name none.")
   private List<String> groups = new ArrayList<>();
 
   @Option(
@@ -33,8 +34,16 @@ final class UsersSetGroupsCommand extends LoginCommand {
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     String user = new DefaultAccount(api).login(name);
     warnOf(groups);
-    String now = String.join(" ", api.changeGroups(user, groups, keepAccessKeys).groups());
-    out.println(
-        Sheet.shown(user) + (now.isEmpty() ? " is in no group" : " is in " + Sheet.shown(now)));
+    UserRequests.User changed = api.changeGroups(user, groups, keepAccessKeys);
+    String now = String.join(" ", changed.groups());
+    String staying = String.join(" ", changed.memberOf());
+    String none = staying.isEmpty() ? " is in no group" : " is in no cluster group";
+    out.println(Sheet.shown(user) + (now.isEmpty() ? none : " is in " + Sheet.shown(now)));
+    if (!staying.isEmpty()) {
+      out.println(
+          Sheet.shown(
+              "%s stays in the account's groups %s: to end that, use martlet groups drop GROUP %s"
+                  .formatted(user, staying, user)));
+    }
   }
 }

@@ -33,7 +33,7 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
           ".mirrors",
           ".restores",
           ".fsck");
-  private static final int MAX_CONTAINERS = 10;
+  private static final int MAX_CONTAINERS = 20;
   private static final int MAX_BYTES = 64 << 10;
 
   /// Objects and bytes, each object counted once. What no server tells counts as nothing.

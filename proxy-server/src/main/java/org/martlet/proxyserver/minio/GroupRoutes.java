@@ -2,19 +2,25 @@ package org.martlet.proxyserver.minio;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Response;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.proxyserver.auth.manage.GroupAdministration;
 import org.martlet.proxyserver.auth.manage.Manager;
+import org.martlet.proxyserver.auth.policy.Holder;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.rights.OwnUsers;
 
 /// `mc admin group`.
 record GroupRoutes(GroupAdministration groups) {
-  record Membership(String group, @OrEmpty List<String> members, @OrEmpty boolean isRemove) {}
+  record Membership(
+      String group,
+      @OrEmpty List<String> members,
+      @OrEmpty boolean isRemove,
+      Optional<String> groupStatus) {}
 
   record GroupInfo(
       String name, String status, List<String> members, String policy, Instant updatedAt) {}
@@ -32,6 +38,10 @@ record GroupRoutes(GroupAdministration groups) {
     Membership asked = call.message(Membership.class);
     Set<String> logins = asked.members.stream().map(manager::login).collect(Collectors.toSet());
     if (!asked.isRemove) {
+      // As at MinIO, "enabled" leaves a disabled group as it is.
+      if (asked.groupStatus.filter(MinioCall::isDisabled).isPresent()) {
+        groups.lockOut(manager, asked.group);
+      }
       groups.addMembers(manager, asked.group, logins);
     } else if (!logins.isEmpty()) {
       groups.removeMembers(manager, asked.group, logins);
@@ -49,8 +59,11 @@ record GroupRoutes(GroupAdministration groups) {
   private Response setStatus(MinioCall call) throws InterruptedException {
     String name = call.parameter("group");
     boolean disabled = MinioCall.isDisabled(call.parameter("status"));
-    if (groups.get(call.manager(), name).disabled() != disabled) {
-      groups.setDisabled(call.manager(), name, disabled);
+    GroupAdministration.Group group = groups.get(call.manager(), name);
+    if (disabled && !group.locksOut()) {
+      groups.lockOut(call.manager(), name);
+    } else if (!disabled && group.disabled()) {
+      groups.setDisabled(call.manager(), name, false);
     }
     return MinioCall.done(200);
   }
@@ -63,7 +76,10 @@ record GroupRoutes(GroupAdministration groups) {
             group.name(),
             group.disabled() ? "disabled" : "enabled",
             group.members().stream().map(OwnUsers::nameOf).toList(),
-            String.join(",", CannedPolicies.shownNames(group.policies())),
+            InlineName.joined(
+                CannedPolicies.shownNames(group.policies()),
+                Holder.group(group.name()),
+                group.inline()),
             group.created()));
   }
 

@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.http.Response;
+import org.martlet.proxyserver.auth.manage.Manager;
 import org.martlet.proxyserver.auth.manage.PolicyAdministration;
 import org.martlet.proxyserver.auth.policy.NamedPolicy;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.databind.JsonNode;
 
 /// `mc admin policy`, but for attachments.
@@ -42,16 +44,23 @@ record PolicyRoutes(PolicyAdministration policies) {
 
   /// Older clients name no version, and get only the document.
   private Response info(MinioCall call) throws InterruptedException {
-    String name = call.parameter("name");
-    CannedPolicies all = new CannedPolicies(policies.list(call.manager()));
-    Optional<NamedPolicy.Revision> revision = all.find(name).map(NamedPolicy::revision);
-    PolicyInfo info =
-        new PolicyInfo(
-            name,
-            all.document(name),
-            revision.map(NamedPolicy.Revision::created),
-            revision.map(NamedPolicy.Revision::updated));
+    PolicyInfo info = named(call.manager(), call.parameter("name"));
     return MinioJson.answer(200, call.parameters("v").isEmpty() ? info.policy : info);
+  }
+
+  private PolicyInfo named(Manager manager, String name) throws InterruptedException {
+    InlineName inline = InlineName.parse(manager, name).orElse(null);
+    if (inline != null) {
+      IdentityPolicy own = policies.inline(manager, inline.holder(), inline.policy());
+      return new PolicyInfo(name, PolicyDocuments.shown(own), Optional.empty(), Optional.empty());
+    }
+    CannedPolicies all = new CannedPolicies(policies.list(manager));
+    Optional<NamedPolicy.Revision> revision = all.find(name).map(NamedPolicy::revision);
+    return new PolicyInfo(
+        name,
+        all.document(name),
+        revision.map(NamedPolicy.Revision::created),
+        revision.map(NamedPolicy.Revision::updated));
   }
 
   private Response list(MinioCall call) throws InterruptedException {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
@@ -14,6 +15,7 @@ import org.martlet.proxyserver.auth.manage.Administration;
 import org.martlet.proxyserver.auth.manage.Manager;
 import org.martlet.proxyserver.auth.manage.UserAdministration;
 import org.martlet.proxyserver.auth.manage.UserAdministration.User;
+import org.martlet.proxyserver.auth.policy.Holder;
 import org.martlet.proxyserver.auth.policy.Labels;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
@@ -24,7 +26,13 @@ import org.martlet.storageservice.container.Failure;
 record UserRoutes(Administration admin) {
   private static final String OPERATORS = ".reseller_admin";
 
-  record NewUser(String secretKey, String status) {
+  /// Some libraries also send policies and groups, which MinIO skips.
+  record NewUser(
+      String secretKey,
+      String status,
+      @OrEmpty String policy,
+      @OrEmpty String policyName,
+      @OrEmpty List<String> memberOf) {
     /// Leaves out the secret.
     @Override
     public String toString() {
@@ -36,7 +44,7 @@ record UserRoutes(Administration admin) {
     static UserInfo of(User user) {
       return new UserInfo(
           user.disabled() ? "disabled" : "enabled",
-          String.join(",", CannedPolicies.namesOf(user)),
+          InlineName.joined(CannedPolicies.namesOf(user), Holder.user(user.login()), user.inline()),
           user.groups(),
           user.created());
     }

@@ -1,6 +1,7 @@
 package org.martlet.storageservice.policy;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -72,6 +73,23 @@ public final class BucketPolicy {
     return statements.stream()
         .filter(statement -> statement.effect() == PolicyEffect.ALLOW)
         .anyMatch(one -> one.who().include(sender) && one.actions().contains(action));
+  }
+
+  /// Whether it may allow a user more than another one, for the sake of the name. Of the
+  /// conditions, only `aws:userid` counts, as at Amazon.
+  public boolean favours(Principal user, Principal other) {
+    boolean hasId =
+        text.toLowerCase(Locale.ROOT).contains("aws:userid")
+            && UserFacts.of(user, "aws:userid").stream()
+                .anyMatch(id -> text.contains('"' + id + '"'));
+    return hasId
+        || statements.stream()
+            .anyMatch(
+                one -> {
+                  boolean allows = one.effect() == PolicyEffect.ALLOW;
+                  return one.who().include(Optional.of(user)) == allows
+                      && one.who().include(Optional.of(other)) != allows;
+                });
   }
 
   private Stream<Principals> allowed() {

@@ -111,11 +111,13 @@ public record GroupRequests(
 
   public record Member(String group, String user, Optional<String> account) {}
 
+  /// @param locksOut whether `mc admin` has disabled it, so that its members are refused everything
   /// @param created empty for a group that only users or attachments name
   @JsonInclude(Include.NON_ABSENT)
   public record Group(
       String group,
       boolean disabled,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean locksOut,
       List<String> members,
       List<String> policies,
       Optional<Instant> created) {}
@@ -187,6 +189,7 @@ public record GroupRequests(
     return new Group(
         group.name(),
         group.disabled(),
+        group.locksOut(),
         group.members(),
         group.policies(),
         Calls.known(group.created()));

@@ -136,6 +136,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       List<String> groups,
       List<String> memberOf,
       List<String> policies,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> inlinePolicies,
       Optional<Instant> created,
       boolean disabled,
       String path,
@@ -143,6 +144,8 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
 
   /// A stored user.
   ///
+  /// @param groups cluster groups
+  /// @param memberOf the groups that the account lists with this member
   /// @param disabled earlier releases do not tell, and have no such users
   /// @param valid only in lists: whether the proxy can open the user's key
   /// @param key only if the proxy has just made it
@@ -151,6 +154,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
   public record User(
       String user,
       List<String> groups,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> memberOf,
       Instant created,
       Instant keyCreated,
       @OrEmpty boolean disabled,
@@ -169,7 +173,10 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       Optional<String> onlyAccount) {}
 
   /// A user of the proxy's own file.
-  public record Configured(String user, List<String> groups) {}
+  public record Configured(
+      String user,
+      List<String> groups,
+      @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> memberOf) {}
 
   /// @param key empty to have one made
   /// @param disabled earlier releases refuse a request that has it
@@ -214,10 +221,10 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
         users.entries(manager, query.of, query.after, new Paging(query.after, query.limit).size());
     List<Configured> configured =
         users.configured(manager, query.of).entrySet().stream()
-            .map(one -> new Configured(one.getKey(), one.getValue()))
+            .map(one -> new Configured(one.getKey(), one.getValue(), users.memberOf(one.getKey())))
             .toList();
     return new Page(
-        page.users().stream().map(UserRequests::listed).toList(),
+        page.users().stream().map(this::listed).toList(),
         page.next(),
         query.after.isEmpty() ? Optional.of(configured) : Optional.empty(),
         query.after.isEmpty() && query.of.isEmpty() ? auth.onlyAccount() : Optional.empty());
@@ -230,6 +237,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
         user.clusterGroups(),
         user.groups(),
         user.policies(),
+        List.copyOf(user.inline()),
         Calls.known(user.created()),
         user.disabled(),
         user.labels().path(),
@@ -297,11 +305,12 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
     return login;
   }
 
-  private static User shown(
+  private User shown(
       StoredUser user, Optional<Boolean> valid, Optional<String> key, List<String> warnings) {
     return new User(
         user.login(),
         user.groups(),
+        users.memberOf(user.login()),
         user.created(),
         user.keyCreated(),
         user.disabled(),
@@ -311,7 +320,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
         user.hasKeyFromOwner());
   }
 
-  private static User listed(StoredUsers.Listed one) {
+  private User listed(StoredUsers.Listed one) {
     return shown(one.user(), Optional.of(one.isValid()), Optional.empty(), List.of());
   }
 }

@@ -155,6 +155,10 @@ public final class AccessKeys implements Authenticator {
       return new Wanted(user, description, expires, readOnly, policy, disabled, state);
     }
 
+    public Wanted withDisabled(boolean state) {
+      return new Wanted(user, description, expires, readOnly, policy, state, admin);
+    }
+
     public Wanted withDescription(String text) {
       return new Wanted(user, text, expires, readOnly, policy, disabled, admin);
     }
@@ -305,6 +309,14 @@ public final class AccessKeys implements Authenticator {
       throw contested(id);
     }
     return found.isPresent();
+  }
+
+  /// The key with a user's name, as `mc admin user add` makes it, if its secret passes a test.
+  public Optional<Made> ofName(String user, Predicate<String> secret) throws InterruptedException {
+    String id = OwnUsers.nameOf(user);
+    return (KeyPair.isId(id) ? store.find(id) : Optional.<Opened>empty())
+        .filter(one -> one.key().user().equals(user))
+        .flatMap(one -> one.secret().filter(secret).map(text -> new Made(one.key(), text)));
   }
 
   private void mustMake(Principal by, Wanted wanted) {
@@ -665,6 +677,11 @@ public final class AccessKeys implements Authenticator {
             .user(key.user())
             .filter(user -> !users.outranksUserOfOwner(user.login()))
             .map(user -> new KeySessions.User(user, users.principal(user.identity())));
+  }
+
+  /// The user whose rights a key has, even a disabled one.
+  public Optional<Principal> holder(AccessKey key) {
+    return userOf(key).map(KeySessions.User::principal);
   }
 
   private Optional<Signing> signing(Opened found) {

@@ -5,6 +5,7 @@ import java.util.function.BiPredicate;
 import org.martlet.proxyserver.auth.keys.KeyDocument.Opened;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.policy.Principal;
+import org.martlet.storageservice.rights.OwnUsers;
 
 /// Refuses to end a key or a user in vain: if the next start of `martlet serve` would bring it
 /// back, or if the key's secret would still log in. Requests can override that by force.
@@ -39,9 +40,10 @@ public final class KeyGuard {
     if (found.secret().filter(secret -> isPassword.test(user, secret)).isPresent()) {
       throw new ApiException(
           409,
-          ("The secret of %s is also the password of %s, and would still log in. Change that"
-                  + " password first, or use the command with --force.")
-              .formatted(id, user));
+          logsIn(
+              found.key(),
+              "Change that password first, or use the command with --force.",
+              "Disable the user, or use the command with --force and then change the password."));
     }
   }
 
@@ -63,9 +65,20 @@ public final class KeyGuard {
         .isPresent()) {
       throw new ApiException(
           409,
-          "The secret of %s is also the password of %s, and would still log in. Change that password first."
-              .formatted(id, user));
+          logsIn(
+              found.key(),
+              "Change that password first.",
+              "The key follows that password: change the password, or make another key."));
     }
+  }
+
+  /// @param adviceIfNamed for the key with its user's name, whose secret follows the password
+  private static String logsIn(AccessKey key, String advice, String adviceIfNamed) {
+    return "The secret of %s is also the password of %s, and would still log in. %s"
+        .formatted(
+            key.id(),
+            key.user(),
+            key.id().equals(OwnUsers.nameOf(key.user())) ? adviceIfNamed : advice);
   }
 
   private static String appliedAgain(AccessKey key) {

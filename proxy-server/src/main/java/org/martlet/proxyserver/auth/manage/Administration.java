@@ -32,6 +32,7 @@ public record Administration(
       ReloadableAuth auth,
       AccessKeys keys,
       IdentityPolicies stored,
+      RemovedUsers removed,
       Predicate<String> isExternal,
       Authorizer authorizer,
       InstantSource clock) {
@@ -39,7 +40,7 @@ public record Administration(
     var directory = new AccountDirectory(users, auth, stored, isExternal, rights, clock);
     var guard = new KeyGuard(keys, users::hasKey);
     return new Administration(
-        new UserAdministration(users, auth, keys, guard, directory, rights),
+        new UserAdministration(users, auth, keys, guard, removed, directory, rights),
         new GroupAdministration(directory, stored.groups(), users, auth, rights),
         new KeyAdministration(keys, guard, rights, authorizer),
         new PolicyAdministration(directory, stored, rights),

@@ -34,14 +34,18 @@ public final class GroupAdministration {
 
   /// @param members their logins, sorted
   /// @param created the epoch for a group that only users or attachments name
+  /// @param locksOut whether it is disabled so that its members are refused everything
   /// @param policies the attached ones
+  /// @param inline the names of its own policies
   public record Group(
       String name,
       List<String> members,
       Instant created,
       boolean disabled,
+      boolean locksOut,
       Labels labels,
-      List<String> policies) {}
+      List<String> policies,
+      Set<String> inline) {}
 
   GroupAdministration(
       AccountDirectory directory,
@@ -61,6 +65,7 @@ public final class GroupAdministration {
     AccountPolicies all = directory.read(manager);
     SetMultimap<String, String> ofCluster = directory.clusterGroups(manager.account());
     Set<String> off = disabled.read(manager.account());
+    Set<String> locking = off.isEmpty() ? off : disabled.readLockedOut(manager.account());
     List<Group> groups = new ArrayList<>();
     for (String name : new TreeSet<>(Sets.union(all.groups(), ofCluster.keySet()))) {
       if (directory.isOrdinary(manager.account(), name)) {
@@ -71,8 +76,10 @@ public final class GroupAdministration {
                 Sets.union(profile.members(), ofCluster.get(name)).stream().sorted().toList(),
                 profile.created(),
                 off.contains(name),
+                locking.contains(name),
                 profile.labels(),
-                all.attachedTo(Holder.group(name))));
+                all.attachedTo(Holder.group(name)),
+                profile.inline().keySet()));
       }
     }
     return groups;
@@ -212,6 +219,18 @@ public final class GroupAdministration {
   /// Only for operators: an owner could get back what a cluster group has in other accounts.
   public void setDisabled(Manager manager, String name, boolean isDisabled)
       throws InterruptedException {
+    mustSwitch(manager, name, isDisabled);
+    disabled.set(manager.account(), name, isDisabled);
+  }
+
+  /// Disables a group so that its members are refused everything, until it is enabled.
+  public void lockOut(Manager manager, String name) throws InterruptedException {
+    mustSwitch(manager, name, true);
+    manager.audit().detail("locks_out", true);
+    disabled.lockOut(manager.account(), name);
+  }
+
+  private void mustSwitch(Manager manager, String name, boolean isDisabled) {
     manager.changes(isDisabled ? "group:Disable" : "group:Enable", name);
     rights.mustReach(manager, manager.account());
     if (!manager.by().isResellerAdmin()) {
@@ -220,7 +239,6 @@ public final class GroupAdministration {
     if (isDisabled) {
       mustBeOrdinary(name, manager.account());
     }
-    disabled.set(manager.account(), name, isDisabled);
   }
 
   private void mustBeOrdinary(String group, String account) {

@@ -14,6 +14,7 @@ import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.storageservice.policy.minio.MinioPolicy;
+import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.rights.Authorizer;
 
 /// The access keys of [Administration]. Users manage their own, and owners those of their account.
@@ -72,7 +73,6 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", "", wanted);
     mustChangeKeysOf(manager, wanted.user());
-    mustNotBeBarred(manager);
     AccessKeys.Made made = keys.create(manager.by(), wanted, token);
     audit(manager, "key:Create", made.key().id(), Wanted.like(made.key()));
     return made;
@@ -83,7 +83,6 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", pair.id(), wanted);
     mustChangeKeysOf(manager, wanted.user());
-    mustNotBeBarred(manager);
     return keys.create(manager.by(), wanted, pair);
   }
 
@@ -114,10 +113,8 @@ public final class KeyAdministration {
       Manager manager, String id, Optional<String> secret, UnaryOperator<Wanted> change)
       throws InterruptedException {
     manager.audit().changes("key:Update", id);
-    AccessKey before = visible(manager, id);
-    mustChangeKeysOf(manager, before.user());
+    AccessKey before = controlled(manager, id);
     guard.mayChange(before);
-    mustNotBeBarred(manager);
     Wanted next = change.apply(Wanted.like(before));
     guard.mayRestrict(
         manager.by(), id, next.isLimited() || (before.admin() && !next.admin()), secret);
@@ -131,7 +128,7 @@ public final class KeyAdministration {
   public AccessKey setDisabled(Manager manager, String id, boolean disabled, boolean isForced)
       throws InterruptedException {
     manager.audit().changes(disabled ? "key:Disable" : "key:Enable", id);
-    mustChangeKeysOf(manager, visible(manager, id).user());
+    controlled(manager, id);
     if (disabled && !isForced) {
       guard.mayEnd(manager.by(), id);
     }
@@ -143,7 +140,7 @@ public final class KeyAdministration {
   /// @param isForced see [KeyGuard]
   public void revoke(Manager manager, String id, boolean isForced) throws InterruptedException {
     manager.audit().changes("key:Revoke", id);
-    mustChangeKeysOf(manager, visible(manager, id).user());
+    controlled(manager, id);
     if (!isForced) {
       guard.mayEnd(manager.by(), id);
     }
@@ -158,16 +155,29 @@ public final class KeyAdministration {
     return key;
   }
 
+  private AccessKey controlled(Manager manager, String id) throws InterruptedException {
+    AccessKey key = visible(manager, id);
+    mustChangeKeysOf(manager, key.user());
+    rights.mustControlKeysOf(manager, keys.holder(key));
+    return key;
+  }
+
   private void mustChangeKeysOf(Manager manager, String login) {
     rights.mustReach(manager, login);
     if (!manager.is(login)) {
       rights.mustSpareOperator(manager, login);
     }
+    mustNotBeBarred(manager);
   }
 
-  /// A policy from `mc admin` can deny the making of keys, and then does so in every API.
+  /// A policy from `mc admin` can deny changes of keys, and then does so in every API.
   private void mustNotBeBarred(Manager manager) {
-    if (authorizer.attached(manager.by()).policies().values().stream()
+    Attached attached = authorizer.attached(manager.by());
+    if (attached.problem().isPresent()) {
+      throw new ApiException(
+          403, "You cannot change access keys: " + attached.problem().get() + ".");
+    }
+    if (attached.policies().values().stream()
         .flatMap(policy -> policy.sent().stream())
         .map(Json.MAPPER::readTree)
         .anyMatch(MinioPolicy::deniesAdministration)) {

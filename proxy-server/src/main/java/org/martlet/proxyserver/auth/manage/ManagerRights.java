@@ -2,6 +2,7 @@ package org.martlet.proxyserver.auth.manage;
 
 import com.google.common.collect.Sets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -87,6 +88,25 @@ public final class ManagerRights {
   void mustSpareOperator(Manager manager, String login) {
     if (manager.isConfined()) {
       users.user(login).ifPresent(user -> mustSpareOperator(manager, user.identity()));
+    }
+  }
+
+  /// To end or change the key of a local user takes the right to make it. External users have
+  /// groups from their provider, so of those only operators are out of an owner's reach.
+  ///
+  /// @param holder empty if the user is gone
+  void mustControlKeysOf(Manager manager, Optional<Principal> holder) {
+    Principal user = holder.filter(one -> !manager.is(one.id())).orElse(null);
+    if (user == null || manager.isOperator()) {
+      return;
+    }
+    boolean isAbove =
+        user.readsAllAccounts()
+            || users.user(user.id()).filter(one -> !users.mayActAs(manager.by(), one)).isPresent();
+    if (isAbove) {
+      throw denied(
+          user.id()
+              + " has rights that you lack: only that user or an operator can change these keys.");
     }
   }
 

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.martlet.proxyserver.auth.ClusterUsers;
 import org.martlet.proxyserver.auth.ReloadableAuth;
+import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.policy.AccountPolicies;
@@ -30,12 +32,14 @@ public final class UserAdministration {
   private final ReloadableAuth auth;
   private final AccessKeys keys;
   private final KeyGuard guard;
+  private final RemovedUsers removed;
   private final AccountDirectory directory;
   private final ManagerRights rights;
 
   /// @param groups cluster groups, such as `.admin`
   /// @param password empty to have one made
-  /// @param keepsKeys whether the access keys of an earlier user of that name are to work again
+  /// @param keepsKeys whether the access keys and grants of an earlier user of that name count
+  ///     again
   public record Wanted(
       String login,
       List<String> groups,
@@ -61,6 +65,7 @@ public final class UserAdministration {
   ///     or operator
   /// @param created the epoch for a user of the configuration
   /// @param policies those that are attached to the user itself
+  /// @param inline the names of the user's own policies
   public record User(
       String login,
       List<String> clusterGroups,
@@ -69,7 +74,8 @@ public final class UserAdministration {
       boolean disabled,
       boolean isConfigured,
       Labels labels,
-      List<String> policies) {
+      List<String> policies,
+      Set<String> inline) {
     public String name() {
       return OwnUsers.nameOf(login);
     }
@@ -82,7 +88,7 @@ public final class UserAdministration {
   /// @param next the position of the next page; empty at the end
   public record Page(List<User> users, Optional<String> next) {}
 
-  /// @param doubt why the new password will not last, or the old one may
+  /// @param doubt why the new password will not last
   public record NewPassword(StoredUsers.Made made, Optional<String> doubt) {}
 
   UserAdministration(
@@ -90,12 +96,14 @@ public final class UserAdministration {
       ReloadableAuth auth,
       AccessKeys keys,
       KeyGuard guard,
+      RemovedUsers removed,
       AccountDirectory directory,
       ManagerRights rights) {
     this.users = users;
     this.auth = auth;
     this.keys = keys;
     this.guard = guard;
+    this.removed = removed;
     this.directory = directory;
     this.rights = rights;
   }
@@ -117,7 +125,8 @@ public final class UserAdministration {
           false,
           true,
           all.profile(holder).labels(),
-          all.attachedTo(holder));
+          all.attachedTo(holder),
+          all.profile(holder).inline().keySet());
     }
     StoredUser user = users.read(login).orElseThrow(() -> StoredUsers.unknown(login)).user();
     return shown(user, directory.policies().read(OwnUsers.tenantOf(login)));
@@ -142,7 +151,8 @@ public final class UserAdministration {
         user.disabled(),
         false,
         all.profile(holder).labels(),
-        all.attachedTo(holder));
+        all.attachedTo(holder),
+        all.profile(holder).inline().keySet());
   }
 
   private List<String> groups(String login, List<String> ofCluster, AccountPolicies all) {
@@ -162,6 +172,13 @@ public final class UserAdministration {
     return users.list(whose, after, limit);
   }
 
+  /// The groups that its account lists a user in, for a caller who may see the user.
+  public List<String> memberOf(String login) {
+    return directory.policies().groupsOf(OwnUsers.tenantOf(login), login).stream()
+        .sorted()
+        .toList();
+  }
+
   /// The groups of the users of `proxy-server.toml`, by their logins.
   public Map<String, List<String>> configured(Manager manager, String whose) {
     rights.mustRead(manager, whose);
@@ -178,6 +195,12 @@ public final class UserAdministration {
     rights.mustAssign(manager, List.of(), wanted.groups);
     rights.mustControl(manager, login, wanted.groups);
     mustBeFree(manager, wanted);
+    boolean isNamesake = removed.has(login);
+    if (isNamesake
+        && !wanted.keepsKeys
+        && !auth.principal(auth.identity(login, wanted.groups)).isResellerAdmin()) {
+      removed.mustHaveNoGrants(manager, login);
+    }
     StoredUsers.Made made =
         users.add(login, wanted.groups, password(manager, wanted.password), wanted.disabled);
     if (!wanted.labels.equals(Labels.NONE)) {
@@ -187,6 +210,9 @@ public final class UserAdministration {
         users.remove(login);
         throw refused;
       }
+    }
+    if (isNamesake) {
+      removed.forget(login);
     }
     return made;
   }
@@ -305,24 +331,31 @@ public final class UserAdministration {
     }
   }
 
-  /// Tokens and sessions with the old password end.
+  /// Tokens and sessions with the old password end. So does its use as the secret of the access key
+  /// with the user's name.
   ///
   /// @param given empty to have one made
   public NewPassword setPassword(Manager manager, String login, Optional<String> given)
       throws InterruptedException {
     manager.audit().changes("user:SetKey", login);
     controlled(manager, login);
-    Optional<String> doubt = guard.resetsPassword(login);
-    String name = OwnUsers.nameOf(login);
-    if (doubt.isEmpty() && keys.hasAny(login, key -> key.id().equals(name))) {
-      doubt =
-          Optional.of(
-              "The access key "
-                  + name
-                  + " keeps its secret, which may be the old password: change or revoke it, too.");
+    String next = given.map(StoredUsers::checkedKey).orElseGet(users::newKey);
+    Optional<AccessKeys.Made> twin =
+        keys.ofName(login, secret -> !secret.equals(next) && users.hasKey(login, secret))
+            .filter(one -> !guard.isOfVariables(one.key()));
+    // The key comes first: after a failure, the same request can be sent again.
+    if (twin.isPresent()) {
+      AccessKey key = twin.get().key();
+      // The secret of a restricted key must not log in.
+      String secret = key.disabled() || key.isLimited() ? users.newKey() : next;
+      keys.replaceSecret(login, key.id(), twin.get().secret(), secret);
+      manager.audit().changes("key:Update", login);
     }
+    StoredUser user =
+        users.changeKey(login, password(manager, Optional.of(next)), control(manager)).user();
     return new NewPassword(
-        users.changeKey(login, password(manager, given), control(manager)), doubt);
+        new StoredUsers.Made(user, given.isEmpty() ? Optional.of(next) : Optional.empty()),
+        guard.resetsPassword(login));
   }
 
   /// Tells whether a user has this password, so that a repeated declaration ends no session. Only
@@ -426,9 +459,12 @@ public final class UserAdministration {
     if (!isForced) {
       guard.mayRemove(login);
     }
-    boolean removed = users.remove(login);
+    if (users.mayHave(login)) {
+      removed.remember(login);
+    }
+    boolean existed = users.remove(login);
     int revoked = keys.revokeAll(login);
-    if (!directory.policies().forgetUser(login) && revoked == 0 && !removed) {
+    if (!directory.policies().forgetUser(login) && revoked == 0 && !existed) {
       throw StoredUsers.unknown(login);
     }
   }

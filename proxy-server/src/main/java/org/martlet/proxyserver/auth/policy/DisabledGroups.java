@@ -1,14 +1,16 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KnownEntries;
@@ -36,7 +38,20 @@ public final class DisabledGroups {
   private final SmallObjects objects;
   private final AccountEntries entries;
   private final Function<Principal, Set<String>> ofAccount;
-  private final KnownEntries<Set<String>> known;
+  private final KnownEntries<State> known;
+
+  /// @param lockedOut those of the disabled groups whose members are refused everything
+  private record State(
+      int version,
+      Set<String> disabled,
+      @OrEmpty @JsonInclude(JsonInclude.Include.NON_EMPTY) Set<String> lockedOut) {
+    static final State NONE = new State(VERSION, Set.of(), Set.of());
+
+    State {
+      disabled = ImmutableSortedSet.copyOf(disabled);
+      lockedOut = ImmutableSortedSet.copyOf(lockedOut);
+    }
+  }
 
   DisabledGroups(
       AccessKeyConfig config,
@@ -49,8 +64,8 @@ public final class DisabledGroups {
     this.ofAccount = ofAccount;
     this.known =
         new KnownEntries<>(
-            account -> Optional.of(read(account)),
-            groups -> groups.stream().mapToInt(group -> 60 + group.length()).sum(),
+            account -> Optional.of(state(account)),
+            state -> state.disabled.stream().mapToInt(group -> 60 + group.length()).sum(),
             objects,
             config,
             around.executor(),
@@ -59,15 +74,24 @@ public final class DisabledGroups {
 
   /// The groups of a principal that are disabled now.
   public Set<String> of(Principal who) {
+    return of(who, State::disabled);
+  }
+
+  /// Those of them that refuse their members everything.
+  Set<String> lockingOut(Principal who) {
+    return of(who, State::lockedOut);
+  }
+
+  private Set<String> of(Principal who, Function<State, Set<String>> kind) {
     Optional<Principal.Pair> pair = who.grants().pair();
     if (pair.isPresent()) {
-      return Sets.union(of(pair.get().user()), of(pair.get().service()));
+      return Sets.union(of(pair.get().user(), kind), of(pair.get().service(), kind));
     }
     // Groups give an operator nothing, and the account itself has none.
     if (who.isResellerAdmin() || who.isImpersonal()) {
       return Set.of();
     }
-    Set<String> disabled = entries.cached(known, who.tenant()).orElse(Set.of());
+    Set<String> disabled = kind.apply(entries.cached(known, who.tenant()).orElse(State.NONE));
     return disabled.isEmpty()
         ? disabled
         : Set.copyOf(Sets.intersection(Sets.union(who.groups(), ofAccount.apply(who)), disabled));
@@ -75,32 +99,64 @@ public final class DisabledGroups {
 
   /// The newest state, sorted.
   public Set<String> read(String account) throws InterruptedException {
-    return entry(account).read().orElse(Set.of());
+    return state(account).disabled;
   }
 
-  /// Disables or enables a group, and returns when all proxies follow.
+  public Set<String> readLockedOut(String account) throws InterruptedException {
+    return state(account).lockedOut;
+  }
+
+  private State state(String account) throws InterruptedException {
+    return entry(account).read().orElse(State.NONE);
+  }
+
+  /// Disables or enables a group, and returns when all proxies follow. Only enabling ends a
+  /// lock-out.
   public void set(String account, String group, boolean disabled) throws InterruptedException {
+    Set<String> one = Set.of(group);
+    change(
+        account,
+        old ->
+            disabled
+                ? new State(VERSION, Sets.union(old.disabled, one), old.lockedOut)
+                : new State(
+                    VERSION,
+                    Sets.difference(old.disabled, one),
+                    Sets.difference(old.lockedOut, one)));
+  }
+
+  /// Disables a group as MinIO does: its members are refused everything.
+  public void lockOut(String account, String group) throws InterruptedException {
+    Set<String> one = Set.of(group);
+    change(
+        account,
+        old -> new State(VERSION, Sets.union(old.disabled, one), Sets.union(old.lockedOut, one)));
+  }
+
+  private void change(String account, UnaryOperator<State> change) throws InterruptedException {
     entry(account)
         .guardedBy(entries.changesOf(known, account))
-        .update(ATTEMPTS, () -> contested(account), old -> next(account, old, group, disabled));
+        .update(
+            ATTEMPTS,
+            () -> contested(account),
+            old -> next(account, old.orElse(State.NONE), change));
   }
 
-  private Optional<Set<String>> next(
-      String account, Optional<Set<String>> old, String group, boolean disabled)
+  private Optional<State> next(String account, State old, UnaryOperator<State> change)
       throws InterruptedException {
-    Set<String> next = new TreeSet<>(old.orElse(Set.of()));
-    boolean changes = disabled ? next.add(group) : next.remove(group);
-    if (next.size() > MAX_GROUPS) {
+    State next = change.apply(old);
+    if (next.disabled.size() > MAX_GROUPS) {
       throw new ApiException(
           409,
           "An account can have %d disabled groups: enable those that have no members."
               .formatted(MAX_GROUPS));
     }
-    if (!changes) {
+    if (next.equals(old)) {
       // An earlier request may have failed before all proxies knew.
       known.forgetEverywhere(List.of(account));
+      return Optional.empty();
     }
-    return changes ? Optional.of(next) : Optional.empty();
+    return Optional.of(next);
   }
 
   private static ApiException contested(String account) {
@@ -108,23 +164,16 @@ public final class DisabledGroups {
         409, "Somebody else is changing the groups of " + account + " just now: try again.");
   }
 
-  private StoredDocument<Set<String>> entry(String account) {
+  private StoredDocument<State> entry(String account) {
     String name = PercentCoding.encode(account) + "/groups";
-    return new StoredDocument<>(
-        objects, name, stored -> groups(account, stored), DisabledGroups::bytes);
+    return new StoredDocument<>(objects, name, stored -> groups(account, stored), Json::bytes);
   }
 
-  private record Stored(int version, Set<String> disabled) {}
-
-  private static byte[] bytes(Set<String> groups) {
-    return Json.bytes(new Stored(VERSION, groups));
-  }
-
-  private static Set<String> groups(String account, byte[] stored) {
+  private static State groups(String account, byte[] stored) {
     try {
-      Stored fields = Json.read(stored, Stored.class);
-      if (fields.version == VERSION) {
-        return ImmutableSortedSet.copyOf(fields.disabled);
+      State state = Json.read(stored, State.class);
+      if (state.version == VERSION) {
+        return state;
       }
       LOG.error("the disabled groups of account {} are of a later release", account);
     } catch (JacksonException e) {

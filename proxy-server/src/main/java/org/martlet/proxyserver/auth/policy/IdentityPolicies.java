@@ -2,6 +2,7 @@ package org.martlet.proxyserver.auth.policy;
 
 import com.google.common.util.concurrent.Striped;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -95,6 +96,10 @@ public final class IdentityPolicies {
     if (who.isImpersonal() || (who.isResellerAdmin() && !hasNamed)) {
       return Attached.NONE;
     }
+    Set<String> off = groups.lockingOut(who);
+    if (!off.isEmpty()) {
+      return Attached.unusable("the user is in the disabled group " + Collections.min(off));
+    }
     Opened found = cached(who.tenant());
     if (found.equals(NONE) && !hasNamed) {
       return Attached.NONE;
@@ -123,7 +128,12 @@ public final class IdentityPolicies {
   }
 
   private Set<String> groupsOf(Principal who) {
-    return cached(who.tenant()).policies().map(all -> all.groupsOf(who.id())).orElse(Set.of());
+    return groupsOf(who.tenant(), who.id());
+  }
+
+  /// The groups that an account lists a user in; none if its entry is damaged.
+  public Set<String> groupsOf(String account, String login) {
+    return cached(account).policies().map(all -> all.groupsOf(login)).orElse(Set.of());
   }
 
   private Opened cached(String account) {

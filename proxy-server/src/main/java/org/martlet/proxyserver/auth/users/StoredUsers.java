@@ -119,6 +119,15 @@ public final class StoredUsers implements ClusterUsers {
     return Failure.ifInterrupted(() -> accounts.find(ACCOUNTS)).orElse(List.of());
   }
 
+  /// Also true for an entry that is lost or cannot be read.
+  public boolean mayHave(String login) throws InterruptedException {
+    try {
+      return read(login).isPresent();
+    } catch (Failure unreadable) {
+      return true;
+    }
+  }
+
   /// Returns when all proxies know that a user has come or gone.
   private void announce(String login) throws InterruptedException {
     accounts.forget(ACCOUNTS);
@@ -250,7 +259,7 @@ public final class StoredUsers implements ClusterUsers {
     return key;
   }
 
-  private String newKey() {
+  public String newKey() {
     return Secrets.next(around.random());
   }
 

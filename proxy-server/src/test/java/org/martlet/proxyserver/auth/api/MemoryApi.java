@@ -2,6 +2,7 @@ package org.martlet.proxyserver.auth.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.jobs.BucketDirectory;
 import org.martlet.proxyserver.admin.AdminRouter;
 import org.martlet.proxyserver.admin.AdminTable;
 import org.martlet.proxyserver.admin.Route;
@@ -12,9 +13,11 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.manage.Administration;
+import org.martlet.proxyserver.auth.manage.RemovedUsers;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
 import org.martlet.proxyserver.auth.users.StoredUsers;
 import org.martlet.proxyserver.front.Filter;
+import org.martlet.storageservice.FixedInfo;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.rights.Authorizer;
 import org.martlet.storageservice.rights.Senders;
@@ -38,6 +41,7 @@ public final class MemoryApi {
             auth,
             keys,
             policies,
+            new RemovedUsers(new MemorySmallObjects(), new NoBuckets(), new FixedInfo(), auth),
             login -> login.endsWith("@corp"),
             authorizer,
             around.clock());
@@ -69,5 +73,17 @@ public final class MemoryApi {
         auth,
         (who, effect, container, facts) -> Senders.DENIED,
         around);
+  }
+
+  private record NoBuckets() implements BucketDirectory {
+    @Override
+    public List<String> accounts(String after) {
+      return List.of();
+    }
+
+    @Override
+    public List<String> containers(String account, String after) {
+      return List.of();
+    }
   }
 }
