@@ -271,6 +271,18 @@
         <version>${micrometer.version}</version>
       </dependency>
       <dependency>
+        <groupId>io.minio</groupId>
+        <artifactId>minio-admin</artifactId>
+        <version>8.5.17</version>
+        <exclusions>
+          <exclusion>
+            <!-- Jackson 3 brings a later one. -->
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>

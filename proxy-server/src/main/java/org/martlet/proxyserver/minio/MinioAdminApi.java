@@ -3,6 +3,7 @@ package org.martlet.proxyserver.minio;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +27,6 @@ import org.martlet.proxyserver.s3.sign.Signatures;
 import org.martlet.proxyserver.usage.QuotaService;
 import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.policy.minio.MinioPolicy;
 
 /// Answers below `/minio/admin/`: it checks the signature, then the sender's right to the route,
 /// and only then lets the route decrypt anything.
@@ -71,12 +71,20 @@ public final class MinioAdminApi implements Filter.Next {
             .collect(Collectors.toUnmodifiableMap(MinioRoute::line, route -> route));
   }
 
-  /// Its clients sign with an empty region. That tells their requests from those for a bucket named
-  /// `minio`.
-  public static boolean takes(Request request) {
-    return request.rawPath().startsWith("/minio/admin/")
-        && request.headers().getOr("Authorization", "").contains("//s3/aws4_request")
-        && PREFIX.matcher(request.rawPath()).lookingAt();
+  /// Most of its clients sign with an empty region. That tells their requests from those for a
+  /// bucket named `minio`. With another region, such a bucket comes first.
+  ///
+  /// @param hasBucket whether an account has one; may block
+  public static boolean takes(Request request, BooleanSupplier hasBucket) {
+    if (!request.rawPath().startsWith("/minio/admin/")
+        || !PREFIX.matcher(request.rawPath()).lookingAt()) {
+      return false;
+    }
+    String signature = request.headers().getOr("Authorization", "");
+    return signature.contains("//s3/aws4_request")
+        || (signature.contains("/s3/aws4_request")
+            && request.headers().getOr("User-Agent", "").startsWith("MinIO")
+            && !hasBucket.getAsBoolean());
   }
 
   /// An error in MinIO's form.
@@ -124,17 +132,12 @@ public final class MinioAdminApi implements Filter.Next {
     return route.handler().answer(new MinioCall(request, manager, signer, body, cipher));
   }
 
+  /// Spares the decryption of what [Administration] would refuse.
   private void mustAdmit(RequestContext request, Manager manager, MinioRoute route) {
-    boolean reads = request.method().equals("GET");
     if (route.audience() == MinioRoute.Audience.USERS) {
-      if (!reads
-          && request.identityPolicies().stream()
-              .map(PolicyDocuments::shown)
-              .anyMatch(MinioPolicy::deniesAdministration)) {
-        throw new ApiException(
-            403, "One of your policies denies an admin: action, which withholds them all here.");
-      }
-    } else if (reads) {
+      return;
+    }
+    if (request.method().equals("GET")) {
       admin.rights().mustRead(manager, manager.account());
     } else {
       admin.rights().mustOwn(manager, manager.account());

@@ -121,7 +121,8 @@ final class MinioCall {
         200,
         Headers.of("Content-Type", "application/octet-stream", "Cache-Control", "no-store"),
         Body.of(
-            cipher.encrypt(CipherSuite.PBKDF2_AES_GCM, signer.secret(), MinioJson.bytes(message))));
+            cipher.encrypt(
+                CipherSuite.ARGON2ID_AES_GCM, signer.secret(), MinioJson.bytes(message))));
   }
 
   static Response done(int status) {

@@ -37,10 +37,18 @@ final class MinioException extends RuntimeException {
           case NO_SUCH_KEY -> "XMinioInvalidIAMCredentials";
           default -> problem.code().text();
         };
+    // Terraform's provider for MinIO knows by these words that something was removed.
+    String words =
+        switch (problem.code()) {
+          case NO_SUCH_USER -> "The specified user does not exist. ";
+          case NO_SUCH_GROUP -> "The specified group does not exist. ";
+          case NO_SUCH_POLICY -> "The canned policy does not exist. ";
+          default -> "";
+        };
     return new MinioException(
         problem.status(),
         code,
-        Objects.requireNonNullElse(problem.text(), problem.code().meaning()));
+        words + Objects.requireNonNullElse(problem.text(), problem.code().meaning()));
   }
 
   /// The refusal under MinIO's name if it has the code `ours`, or else as it is.

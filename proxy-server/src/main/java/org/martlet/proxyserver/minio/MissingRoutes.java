@@ -14,6 +14,8 @@ final class MissingRoutes {
           .put(
               "config",
               "the variables of martlet server, such as MINIO_NOTIFY_WEBHOOK_ENDPOINT, or its files")
+          .put("remote-target", "martlet remote and martlet mirror")
+          .put("replication", "martlet mirror")
           .put("trace", "martlet trace")
           .put("log", "martlet log")
           .put("heal", "martlet status: repairs run by themselves")

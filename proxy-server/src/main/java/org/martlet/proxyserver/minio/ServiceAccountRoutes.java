@@ -23,6 +23,7 @@ import org.martlet.proxyserver.auth.manage.KeyAdministration;
 import org.martlet.proxyserver.auth.manage.Manager;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 import org.martlet.storageservice.rights.OwnUsers;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,7 +41,8 @@ record ServiceAccountRoutes(Administration admin) {
       Optional<String> description,
       @OrEmpty String comment,
       Optional<ObjectNode> policy,
-      Optional<Instant> expiration) {
+      Optional<Instant> expiration,
+      Optional<String> status) {
     /// Leaves out the secret.
     @Override
     public String toString() {
@@ -65,7 +67,12 @@ record ServiceAccountRoutes(Administration admin) {
       return key.withDescription(
               new KeyLabel(newName.orElse(old.name()), newDescription.orElse(old.description()))
                   .text())
-          .withPolicy(newPolicy.map(PolicyDocuments::read).or(key::policy))
+          .withPolicy(
+              newPolicy.isEmpty()
+                  ? key.policy()
+                  : newPolicy
+                      .filter(document -> !MinioPolicy.isEmpty(document.toString()))
+                      .map(PolicyDocuments::read))
           .withExpiry(newExpiration.isPresent() ? end(newExpiration) : key.expires());
     }
 
@@ -126,7 +133,8 @@ record ServiceAccountRoutes(Administration admin) {
             .withDescription(
                 new KeyLabel(asked.name, asked.description.orElse(asked.comment)).text())
             .withPolicy(asked.policy.map(PolicyDocuments::read))
-            .withExpiry(end(asked.expiration));
+            .withExpiry(end(asked.expiration))
+            .withDisabled(asked.status.filter(MinioCall::isDisabled).isPresent());
     AccessKeys.Made made =
         asked.accessKey.isEmpty() && asked.secretKey.isEmpty()
             ? admin.keys().create(call.manager(), wanted)

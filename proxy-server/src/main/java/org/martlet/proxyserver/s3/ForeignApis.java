@@ -46,6 +46,6 @@ final class ForeignApis {
     return new S3Exception(
         ErrorCode.NOT_IMPLEMENTED,
         "This path belongs to MinIO's own API. Of that, this server has the health checks, and the"
-            + " requests of mc admin, which must be signed with SigV4 and an empty region.");
+            + " requests of mc admin, which must be signed with SigV4 and an empty region. For metrics, see docs/run/minio.md.");
   }
 }

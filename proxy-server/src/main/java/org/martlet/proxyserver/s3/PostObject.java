@@ -201,7 +201,8 @@ final class PostObject implements ProducedBody.Source {
       } else if (isOfObject) {
         headers.set(
             name, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
-      } else if (name.startsWith("x-amz-") && !OF_SIGNATURE.contains(name)) {
+      } else if (name.equals("x-minio-fanout-list")
+          || (name.startsWith("x-amz-") && !OF_SIGNATURE.contains(name))) {
         throw new S3Exception(
             ErrorCode.NOT_IMPLEMENTED, "A form cannot have the field " + name + " here.");
       }

@@ -31,7 +31,13 @@ final class TagRequests {
 
   Response ofBucket(S3Request request) throws InterruptedException {
     return switch (request.operation().method()) {
-      case PUT -> tagging.setOfBucket(request.caller(), request.bucket(), request.document());
+      case PUT -> {
+        Response done = tagging.setOfBucket(request.caller(), request.bucket(), request.document());
+        // Amazon answers 204, and MinIO 200. Its SDK for JavaScript takes nothing else.
+        yield request.headers().getOr("User-Agent", "").contains(" minio-js/")
+            ? Response.empty(200)
+            : done;
+      }
       case DELETE -> tagging.removeOfBucket(request.caller(), request.bucket());
       default -> tagging.ofBucket(request.caller(), request.bucket());
     };

@@ -14,6 +14,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /// How a message's key follows from the password, and which cipher uses it.
 public enum CipherSuite {
+  /// All of MinIO's libraries read it.
   ARGON2ID_AES_GCM(0),
   ARGON2ID_CHACHA20_POLY1305(1),
   /// The only one that needs no 64 MiB.

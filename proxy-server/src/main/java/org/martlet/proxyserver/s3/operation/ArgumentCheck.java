@@ -48,6 +48,7 @@ public final class ArgumentCheck {
 
   /// Removes the headers that the operation ignores.
   public void headers(Headers headers) {
+    MinioExtensions.check(operation, headers);
     for (String name : headers.names()) {
       Optional<Argument> argument = Argument.ofHeader(name);
       if (argument.isPresent() && !operation.takes(argument.get())) {
@@ -63,6 +64,7 @@ public final class ArgumentCheck {
   ///
   /// @param headers with those that a presigned URL has in its query
   public QueryString parameters(QueryString query, Headers headers) {
+    MinioExtensions.check(query);
     for (String name : query.names()) {
       Optional<Argument> argument = Argument.ofParameter(name);
       if (isTaken(name)) {

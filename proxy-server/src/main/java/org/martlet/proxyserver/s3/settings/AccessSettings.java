@@ -22,6 +22,7 @@ import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.BucketRules;
 import org.martlet.storageservice.policy.PolicyReader;
 import org.martlet.storageservice.policy.PublicAccessBlock;
+import org.martlet.storageservice.policy.minio.MinioPolicy;
 
 /// Reads and changes a bucket's policy and its public access block.
 ///
@@ -65,6 +66,10 @@ public final class AccessSettings {
     String text = PercentCoding.utf8(document);
     if (text == null) {
       throw new S3Exception(ErrorCode.MALFORMED_POLICY, "The policy is not UTF-8.");
+    }
+    if (MinioPolicy.isEmpty(text)) {
+      // So MinIO's clients make a bucket private.
+      return deletePolicy(caller, bucket);
     }
     BucketRules rules = rules(caller, bucket);
     Headers fields;

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.martlet.common.json.Json;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.PolicyReader;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,12 +21,14 @@ import tools.jackson.databind.node.ObjectNode;
 /// what only MinIO allows.
 public final class MinioPolicy {
   private static final String STATEMENT = "Statement";
+  private static final Set<String> EVERYBODY =
+      Set.of("\"*\"", "{\"AWS\":\"*\"}", "{\"AWS\":[\"*\"]}");
 
   private MinioPolicy() {}
 
   /// @throws IllegalArgumentException with a text for the policy's author
   public static IdentityPolicy read(JsonNode document) {
-    String valid = IdentityPolicy.read(document.toString()).text();
+    String valid = IdentityPolicy.read(withoutEverybody(document).toString()).text();
     ObjectNode policy = (ObjectNode) Json.MAPPER.readTree(valid);
     JsonNode given = policy.path(STATEMENT);
     List<JsonNode> statements = given.isArray() ? given.valueStream().toList() : List.of(given);
@@ -53,6 +58,27 @@ public final class MinioPolicy {
       notes.add("Uploads and copies with tags need the rights to tags: there is no room for them.");
     }
     return IdentityPolicy.read(fits ? policy.toString() : withoutTags).warningOf(notes);
+  }
+
+  /// MinIO skips the `Principal` of a user's policy. For everybody, that changes no meaning.
+  private static JsonNode withoutEverybody(JsonNode document) {
+    JsonNode copy = document.deepCopy();
+    oneOrMany(copy.path(STATEMENT))
+        .filter(one -> EVERYBODY.contains(one.path("Principal").toString()))
+        .forEach(one -> ((ObjectNode) one).remove("Principal"));
+    return copy;
+  }
+
+  /// Whether a text has an empty list of statements, which at MinIO stands for no policy.
+  public static boolean isEmpty(String text) {
+    try {
+      JsonNode document =
+          Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(text);
+      return document.path(STATEMENT).toString().equals("[]")
+          && Set.of("Version", "Id", "ID", STATEMENT).containsAll(document.propertyNames());
+    } catch (JacksonException e) {
+      return false;
+    }
   }
 
   private static ObjectNode givingNothing(String name) {
