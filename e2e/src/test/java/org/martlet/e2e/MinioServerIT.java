@@ -9,6 +9,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,6 +212,71 @@ class MinioServerIT {
       assertThat(server.output()).doesNotContain("sesame", "MINIO_NOTIFY");
     } finally {
       receiver.stop(0);
+    }
+  }
+
+  private static HttpResponse<String> browse(HttpClient http, String url) throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(URI.create(url)).header("Accept", "text/html,*/*").build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static boolean listens(int port) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private MartletProcess beside(int port, String settings) throws IOException {
+    Path file =
+        Files.writeString(
+            work.resolve(port + ".env"),
+            "export MINIO_ROOT_USER=root\r\nMINIO_ROOT_PASSWORD=\"%s\"\r\nMINIO_DEFAULT_BUCKETS=first\r\n%s"
+                .formatted(SECRET, settings));
+    Map<String, String> all = new HashMap<>(MartletProcess.NO_RESERVE);
+    all.putAll(MartletProcess.UNHURRIED);
+    all.put("MINIO_CONFIG_ENV_FILE", file.toString());
+    String data = work.resolve("data" + port).toString();
+    return MartletProcess.start(
+        all, "server", data, "--address=:" + port, "--config-dir=" + work, "--memlimit", "1g");
+  }
+
+  @Test
+  void twoServersOnOneHostTakeTheirKeyFromTheFirstRequestOn() throws Exception {
+    try (MartletProcess one = beside(18_160, "");
+        MartletProcess other = beside(18_162, "MINIO_BROWSER=off");
+        HttpClient http = HttpClient.newHttpClient()) {
+      for (int port : List.of(18_160, 18_162)) {
+        Waiting.await("the port " + port, () -> listens(port));
+        List<String> curl =
+            List.of(
+                "curl",
+                "-sS",
+                "--retry",
+                "3",
+                "--aws-sigv4",
+                "aws:amz:us-east-1:s3",
+                "-u",
+                "root:" + SECRET,
+                "-H",
+                "x-amz-content-sha256: UNSIGNED-PAYLOAD",
+                "http://127.0.0.1:" + port + "/first");
+        assertThat(MartletProcess.run(curl, work).output()).contains("<ListBucketResult");
+      }
+      one.await(Pattern.compile("^  home "));
+      other.await(Pattern.compile("^  console +off"));
+      assertThat(one.output()).contains("--config-dir has no effect", "--memlimit has no effect");
+      assertThat(listens(18_163)).isFalse();
+      assertThat(browse(http, "http://127.0.0.1:18162").statusCode()).isEqualTo(404);
+      for (String url : List.of("http://127.0.0.1:18160", "http://127.0.0.1:18161")) {
+        assertThat(browse(http, url).headers().firstValue("Location"))
+            .hasValue("https://127.0.0.1:18161/");
+      }
+      Files.createDirectory(work.resolve("data18160/late"));
+      one.await(Pattern.compile("late is no bucket"));
+      assertThat(one.output()).containsOnlyOnce("is no bucket");
     }
   }
 }

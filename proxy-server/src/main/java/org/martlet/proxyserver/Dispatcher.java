@@ -3,6 +3,7 @@ package org.martlet.proxyserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
@@ -45,7 +46,8 @@ final class Dispatcher implements Filter.Next {
       Filter.Next minio,
       Filter.Next swift,
       Filter.Next json,
-      Filter.Next health) {}
+      Filter.Next health,
+      ConsoleLink console) {}
 
   /// The APIs that a port serves.
   enum Port {
@@ -145,7 +147,8 @@ final class Dispatcher implements Filter.Next {
   private Filter.Next apiOf(Request request, RequestAudit audit) {
     if (hasS3 && isS3(request)) {
       audit.cameBy(AuditEntry.Api.S3);
-      if (MinioAdminApi.takes(request) && !marks.hasBucketInHost(request)) {
+      if (MinioAdminApi.takes(request, () -> marks.mayHaveBucket("minio"))
+          && !marks.hasBucketInHost(request)) {
         return apis.minio;
       }
       return marks.isOfSts(request) ? apis.sts : apis.s3;
@@ -161,7 +164,9 @@ final class Dispatcher implements Filter.Next {
       audit.cameBy(AuditEntry.Api.JSON);
       return apis.json;
     }
-    return apis.swift;
+    Optional<Response> toConsole =
+        apis.console.redirect(request).filter(any -> !remap.takes(request.headers()));
+    return toConsole.isPresent() ? any -> toConsole.get() : apis.swift;
   }
 
   private static boolean isBelowJsonRoot(String path) {

@@ -40,6 +40,8 @@ import org.martlet.storageservice.wiring.ServiceEnvironment;
 /// @param backgroundShare gives the share of their rates that jobs may use, from a count of the
 ///     clients' requests
 /// @param front puts handlers for requests outside the API in front of the API's handler
+/// @param gate holds clients while the process starts
+/// @param console where browsers are led
 public record ProxyEnvironment(
     EventLoops loops,
     Optional<ServerTls> tls,
@@ -56,7 +58,9 @@ public record ProxyEnvironment(
     String host,
     String version,
     Function<LongSupplier, DoubleSupplier> backgroundShare,
-    UnaryOperator<HttpHandler> front) {
+    UnaryOperator<HttpHandler> front,
+    StartGate gate,
+    ConsoleLink console) {
   ServiceEnvironment services() {
     return new ServiceEnvironment(
         loops, client, clock, timestamps, codecs, StripeBuffers.direct(loops), meters);

@@ -136,7 +136,7 @@ public final class ProxyServer implements AutoCloseable {
             counted(swift, clients),
             json,
             minioAdmin(config, process, access, services, rules));
-    S3Marks marks = new S3Marks(config.s3().domains(), s3);
+    S3Marks marks = new S3Marks(config.s3().domains(), s3, services.names());
     Dispatcher shared = new Dispatcher(config, Dispatcher.Port.SHARED, apis, marks);
     Dispatcher onlyS3 = new Dispatcher(config, Dispatcher.Port.ONLY_S3, apis, marks);
     Filter byToken =
@@ -223,7 +223,8 @@ public final class ProxyServer implements AutoCloseable {
         Filter.chain(List.of(log, httpsOnly, new CatchErrors(MinioAdminApi::error)), minio),
         swift,
         json,
-        Filter.chain(List.of(new CatchErrors()), new Healthcheck()));
+        Filter.chain(List.of(new CatchErrors()), new Healthcheck()),
+        process.console());
   }
 
   private static MinioAdminApi minioAdmin(
@@ -425,9 +426,9 @@ public final class ProxyServer implements AutoCloseable {
         new Tracing(
             process.traces(), process.host() + ":" + config.listen().port(), process.clock());
     Filter.Next first = Filter.chain(List.of(tracing), dispatcher);
-    return BlockingHandlers.on(
-        requests,
-        new Pipeline(ids, process.clock(), api.proxies(), process.audit(), answers, first));
+    var pipeline =
+        new Pipeline(ids, process.clock(), api.proxies(), process.audit(), answers, first);
+    return process.gate().before(BlockingHandlers.on(requests, pipeline));
   }
 
   /// A port with TLS lets plain HTTP through to the paths of health checks, which can be keys.

@@ -155,7 +155,9 @@ final class ProxyFixture implements AutoCloseable {
                 "localhost",
                 "test",
                 requests -> () -> 1,
-                new HealthPage(new Readiness(), Optional.empty(), Runnable::run)::before));
+                new HealthPage(new Readiness(), Optional.empty(), Runnable::run)::before,
+                StartGate.OPEN,
+                new ConsoleLink()));
   }
 
   /// One with a port for S3 alone.

@@ -18,6 +18,7 @@ import org.martlet.control.status.Surveys;
 import org.martlet.proxyserver.ConsoleConfig;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.proxyserver.StartGate;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 
 /// The web console, wired to the proxy of this process.
@@ -30,6 +31,7 @@ public final class ConsoleService {
   private final Running running;
   private final Surveys surveys;
   private final Console console;
+  private final StartGate gate;
 
   /// @param tls the certificate for browsers, if the console uses TLS
   /// @param samples users whose keys everybody knows; only `martlet up` has some
@@ -42,6 +44,7 @@ public final class ConsoleService {
       List<ConsoleSettings.Sample> samples) {
     ProxyServer proxy = started.proxy();
     this.file = started.config();
+    this.gate = started.gate();
     this.tls = tls;
     this.runtime = runtime;
     this.running = running;
@@ -92,7 +95,7 @@ public final class ConsoleService {
                 .withSharedPort(file.listen().sharedPort()),
             file.console().trustedProxies().isEmpty() ? tls : Optional.empty(),
             runtime.loops(),
-            console,
+            gate.before(console),
             ServerMeters.unseen(),
             RequestLog.NONE,
             runtime.clock());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.RingMoves;
+import org.martlet.proxyserver.StartGate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -35,7 +36,8 @@ public final class ProxyServerCommand extends ServerCommand {
   void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
     runtime.rings().reportedBy(RingMoves.NO_DEVICES);
     running.add("clock", WitnessWiring.ofProxy(cluster, runtime)).start();
-    ProxyService.Started started = ProxyService.start(config, cluster, runtime, running);
+    ProxyService.Started started =
+        ProxyService.start(config, StartGate.OPEN, cluster, runtime, running);
     int console = started.config().console().port();
     if (console != 0) {
       new ConsoleService(started, started.tls(), cluster, runtime, running, List.of())

@@ -35,11 +35,13 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.jobs.ApplyJob;
 import org.martlet.control.recon.ProxyPage;
 import org.martlet.control.trace.ClusterTracer;
+import org.martlet.proxyserver.ConsoleLink;
 import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.MetricsConfig;
 import org.martlet.proxyserver.ProxyEnvironment;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.proxyserver.StartGate;
 import org.martlet.replicator.run.BackgroundShare;
 import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.storageservice.keystore.KeyWatch;
@@ -60,14 +62,20 @@ public final class ProxyService {
   ///
   /// @param tls the certificate for clients, if the port uses TLS
   public record Started(
-      ProxyServerConfig config, ProxyServer proxy, Optional<ServerTls> tls, ControlPlane control) {}
+      ProxyServerConfig config,
+      ProxyServer proxy,
+      Optional<ServerTls> tls,
+      ControlPlane control,
+      StartGate gate,
+      ConsoleLink console) {}
 
   /// Starts a proxy and its port for metrics from a file, and follows changes of the file.
-  public static Started start(Path path, Cluster cluster, SharedRuntime runtime, Running running)
+  public static Started start(
+      Path path, StartGate gate, Cluster cluster, SharedRuntime runtime, Running running)
       throws IOException {
     LiveFiles.LiveFile<ProxyServerConfig> file =
         runtime.configuration().read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read);
-    Started started = start(file.config(), false, cluster, runtime, running);
+    Started started = start(file.config(), false, gate, cluster, runtime, running);
     file.onChange(ReloadedKeys.PROXY, started.proxy()::change);
     return started;
   }
@@ -82,6 +90,17 @@ public final class ProxyService {
       SharedRuntime runtime,
       Running running)
       throws IOException {
+    return start(config, isTrial, StartGate.OPEN, cluster, runtime, running);
+  }
+
+  private static Started start(
+      ProxyServerConfig config,
+      boolean isTrial,
+      StartGate gate,
+      Cluster cluster,
+      SharedRuntime runtime,
+      Running running)
+      throws IOException {
     Optional<ServerTls> tls = runtime.certificates().open(config.tls().server());
     startMetrics(config, tls, runtime, running);
     CompletableFuture<ProxyServer> started = new CompletableFuture<>();
@@ -92,9 +111,10 @@ public final class ProxyService {
             Installation.of(cluster, isTrial, config.console().builders()),
             new AccountNames(config.tempAuth().accountPrefixes()),
             (container, maxBytes) -> started.join().ownObjects(container, maxBytes));
-    ProxyServer proxy = serve(config, tls, cluster, runtime, control, started);
+    ConsoleLink console = new ConsoleLink();
+    ProxyServer proxy = serve(config, tls, cluster, runtime, control, started, gate, console);
     running.addPublic("proxy-server", proxy, proxy.ports());
-    return new Started(config, proxy, tls, running.add("control plane", control));
+    return new Started(config, proxy, tls, running.add("control plane", control), gate, console);
   }
 
   /// Starts to serve clients.
@@ -107,7 +127,9 @@ public final class ProxyService {
       Cluster cluster,
       SharedRuntime runtime,
       ClusterFacts control,
-      CompletableFuture<ProxyServer> started)
+      CompletableFuture<ProxyServer> started,
+      StartGate gate,
+      ConsoleLink console)
       throws IOException {
     TraceQueues traces = new TraceQueues(Ticker.systemTicker());
     runtime.tracePage().serve(traces);
@@ -140,7 +162,9 @@ public final class ProxyService {
                 front(
                     cluster,
                     runtime,
-                    () -> Optional.ofNullable(started.getNow(null)).map(ProxyServer::keyReport))));
+                    () -> Optional.ofNullable(started.getNow(null)).map(ProxyServer::keyReport)),
+                gate,
+                console));
     started.complete(proxy);
     runtime.layout().storedIn(proxy::ownObjects);
     Map<String, StoredJobs> jobs = new HashMap<>(proxy.jobs());

@@ -1,5 +1,6 @@
 package org.martlet.launcher.serve;
 
+import com.google.common.base.Stopwatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -34,6 +35,9 @@ final class FirstUserWork implements AutoCloseable {
   /// Another machine that does the same may cause a refusal, but not many.
   private static final int QUIET_REFUSALS = 4;
 
+  /// A server that has data keeps its clients waiting for so long at most.
+  private static final Duration HOLD = Duration.ofSeconds(15);
+
   private final FirstUser user;
   private final Home home;
   private final Function<String, Optional<Signing>> keys;
@@ -41,6 +45,8 @@ final class FirstUserWork implements AutoCloseable {
   private final CountDownLatch welcomed = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().daemon().name("first-user").unstarted(this::run);
+  private final Stopwatch running = Stopwatch.createStarted();
+  private volatile boolean isFirstStart;
   private volatile boolean done;
   private volatile Optional<String> refusal = Optional.empty();
 
@@ -59,10 +65,16 @@ final class FirstUserWork implements AutoCloseable {
   }
 
   void start() {
-    done = user.equals(FirstUser.read(Map.of())) && !isKeyDue();
+    isFirstStart = isKeyDue();
+    done = user.equals(FirstUser.read(Map.of())) && !isFirstStart;
     if (!done) {
       thread.start();
     }
+  }
+
+  /// Whether a refusal of a key, or the lack of a bucket, would be the last word.
+  boolean admitsClients() {
+    return done || refusal.isPresent() || (!isFirstStart && running.elapsed().compareTo(HOLD) > 0);
   }
 
   Optional<String> whyNotReady() {

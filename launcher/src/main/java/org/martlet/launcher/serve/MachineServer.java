@@ -7,6 +7,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
+import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.common.tls.TlsFiles;
@@ -38,6 +40,7 @@ import org.martlet.launcher.role.ServerProcess;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.serve.MachineService.Context;
 import org.martlet.proxyserver.ConsoleConfig;
+import org.martlet.proxyserver.StartGate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -45,18 +48,26 @@ import picocli.CommandLine;
 /// The storage node, the proxy and the console of a machine, in this process.
 public final class MachineServer {
   private static final Logger LOG = LoggerFactory.getLogger(MachineServer.class);
+  private static final String READY = "Martlet is ready.\n";
 
   private final List<MachineService> services;
   private final Map<String, String> variables;
+  private final ConsoleWish wish;
 
   public MachineServer(List<MachineService> services, Map<String, String> variables) {
+    this(services, variables, ConsoleWish.USUAL);
+  }
+
+  private MachineServer(
+      List<MachineService> services, Map<String, String> variables, ConsoleWish wish) {
+    this.wish = wish;
     this.services = List.copyOf(services);
     this.variables = Map.copyOf(variables);
   }
 
   /// The same with other variables for the first user. Those for files stay the process's.
-  MachineServer with(Map<String, String> others) {
-    return new MachineServer(services, others);
+  MachineServer with(Map<String, String> others, ConsoleWish console) {
+    return new MachineServer(services, others, console);
   }
 
   /// Serves until the process is told to stop. Never returns.
@@ -204,14 +215,16 @@ public final class MachineServer {
     }
     StorageNode.startBesideProxy(
         home.etc(), context.cluster(), context.runtime(), context.running());
+    CompletableFuture<FirstUserWork> begun = new CompletableFuture<>();
     ProxyService.Started proxy =
         ProxyService.start(
             home.file(ConfigRole.PROXY_SERVER),
+            new StartGate(() -> begun.isDone() && begun.join().admitsClients()),
             context.cluster(),
             context.runtime(),
             context.running());
     showClusterCertificate(context, proxy);
-    String console = startConsole(context, proxy);
+    String console = wish.isOn() ? startConsole(context, proxy) : "off";
     for (MachineService service : services) {
       service.start(context);
     }
@@ -224,12 +237,38 @@ public final class MachineServer {
             proxy.proxy().accessKeys()::find,
             key -> print(out, ServeBanner.firstKey(user, key, url)));
     context.running().add("first user", work).start();
+    begun.complete(work);
     // Other machines must be able to start while this one waits for them.
     context.runtime().readiness().add(home.isAlone() ? work::whyNotReady : work::whyRefused);
     return () -> {
-      print(out, banner);
+      welcome(context.runtime().readiness(), banner, out);
       work.welcomed();
     };
+  }
+
+  /// Scripts wait for the word "ready", so it comes only when that is true.
+  private static void welcome(Readiness readiness, String banner, PrintWriter out) {
+    List<String> whyNot = readiness.whyNot();
+    if (whyNot.isEmpty()) {
+      print(out, READY + banner);
+      return;
+    }
+    print(out, "Martlet serves, but waits: " + String.join("; ", whyNot) + "\n" + banner);
+    Thread.ofVirtual()
+        .start(
+            () -> {
+              try {
+                while (readiness.await(Duration.ZERO)) {
+                  if (readiness.whyNot().isEmpty()) {
+                    print(out, READY);
+                    return;
+                  }
+                  Thread.sleep(Duration.ofSeconds(1));
+                }
+              } catch (InterruptedException e) {
+                LOG.debug("stopped before it was ready", e);
+              }
+            });
   }
 
   private static void print(PrintWriter out, String text) {
@@ -257,8 +296,7 @@ public final class MachineServer {
   }
 
   /// @return its URL
-  private static String startConsole(Context context, ProxyService.Started proxy)
-      throws IOException {
+  private String startConsole(Context context, ProxyService.Started proxy) throws IOException {
     ConsoleConfig config = proxy.config().console();
     Network network = context.home().machine().network();
     Optional<ServerTls> tls = proxy.tls();
@@ -270,6 +308,8 @@ public final class MachineServer {
         new ConsoleService(
             proxy, tls, context.cluster(), context.runtime(), context.running(), List.of());
     int port = console.listen(config.port() == 0 ? network.ports().console() : config.port());
-    return network.url(tls.isPresent() && config.trustedProxies().isEmpty(), config.host(), port);
+    boolean isSecure = tls.isPresent() && config.trustedProxies().isEmpty();
+    proxy.console().to(host -> wish.url(host, proxy.proxy().port(), config, isSecure, port));
+    return network.url(isSecure, config.host(), port);
   }
 }

@@ -1,7 +1,6 @@
 package org.martlet.launcher.serve;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -41,13 +39,14 @@ import picocli.CommandLine.Spec;
       "  MINIO_API_CORS_ALLOW_ORIGIN           origins of scripts in browsers; default: all",
       "  MINIO_DEFAULT_BUCKETS, MINIO_DOMAIN, MINIO_SITE_REGION",
       "  MINIO_NOTIFY_WEBHOOK_*                receivers of events: docs/use/events.md",
-      "  MINIO_VOLUMES, MINIO_ADDRESS, MINIO_CONSOLE_ADDRESS"
+      "  MINIO_VOLUMES, MINIO_ADDRESS, MINIO_CONSOLE_ADDRESS, MINIO_BROWSER",
+      "MINIO_CONFIG_ENV_FILE names a file with more of them."
     })
 public final class MinioServerCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(MinioServerCommand.class);
 
   private final MachineServer server;
-  private final MinioVariables variables;
+  private final Map<String, String> environment;
 
   @Parameters(
       paramLabel = "DIR",
@@ -63,67 +62,48 @@ public final class MinioServerCommand implements Callable<Integer> {
   @Option(
       names = "--console-address",
       paramLabel = "[HOST]:PORT",
-      description = "Where browsers connect; default: the next port.")
+      description = "Where browsers connect; default: the next port, if free.")
   private @Nullable String console;
 
   @Option(
       names = "--storage-port",
       paramLabel = "PORT",
-      description = "The first of four ports for storage servers and metrics; default: 6200.")
+      description =
+          "The first of four ports for storage servers and metrics; default: 6200, if free.")
   private @Nullable Integer storage;
-
-  @Option(
-      names = {"--certs-dir", "-S"},
-      hidden = true)
-  private Path certificates = Path.of(System.getProperty("user.home", ""), ".minio", "certs");
 
   @Mixin private StartOptions start = new StartOptions();
   @Mixin private VerboseOption verbose = new VerboseOption();
 
-  @SuppressWarnings("UnusedVariable") // the parser's result has them
-  @Mixin
-  private Ignored ignored = new Ignored();
-
+  @Mixin private MinioOptions others = new MinioOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
-
-  /// Options of MinIO that change nothing for its clients.
-  static final class Ignored {
-    @Option(names = "--quiet", hidden = true)
-    boolean quiet;
-
-    @Option(names = "--json", hidden = true)
-    boolean json;
-
-    @Option(names = "--anonymous", hidden = true)
-    boolean anonymous;
-
-    @Option(names = "--compat", hidden = true)
-    boolean compat;
-  }
 
   public MinioServerCommand(MachineServer server, Map<String, String> environment) {
     this.server = server;
-    this.variables = new MinioVariables(environment);
+    this.environment = environment;
   }
 
   @Override
   public Integer call() {
     Logging.toStandardOutput();
-    try {
-      MachineServer translated = server.with(variables.translated());
-      translated.checkVariables();
-      refuseCertificate();
-      List<Path> disks = disks();
-      Home home = start.open(disks, addresses()::applyTo, BucketFolders.in(disks));
+    Map<String, String> ofFile = MinioEnvFile.read(environment);
+    var variables = new MinioVariables(MinioEnvFile.over(environment, ofFile));
+    MachineServer translated = server.with(variables.translated(), variables.console());
+    translated.checkVariables();
+    others.check(variables.namesCertificate());
+    MinioAddresses addresses = addresses(variables);
+    try (var free = new FreePorts(addresses.console().isEmpty(), storage == null)) {
+      List<Path> disks = disks(variables, new MinioVariables(ofFile));
+      Home home = start.open(disks, addresses::applyTo, free::applyTo, BucketFolders.in(disks));
       home.edit(ConfigRole.PROXY_SERVER, variables::applyTo);
       home.edit(ConfigRole.CLUSTER, variables.webhooks()::applyTo);
-      spec.commandLine().getParseResult().matchedOptions().stream()
-          .filter(OptionSpec::hidden)
-          .forEach(option -> LOG.warn("the option {} has no effect", option.longestName()));
+      MinioOptions.given(spec.commandLine().getParseResult())
+          .forEach(option -> LOG.warn("the option {} has no effect", option));
       if (variables.value(Setting.SECRET_KEY).equals(Optional.of("minioadmin"))) {
         LOG.warn(
             "the root password is MinIO's default, which everybody knows: whoever reaches this port has all rights, also a web page in your browser. Set another MINIO_ROOT_PASSWORD");
       }
+      LateFolders.watch(disks);
       translated.run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {
@@ -131,32 +111,28 @@ public final class MinioServerCommand implements Callable<Integer> {
     }
   }
 
-  private List<Path> disks() throws IOException {
-    List<Path> given =
-        directories.isEmpty()
-            ? variables.items(Setting.VOLUMES).stream().map(Path::of).toList()
-            : directories;
-    if (given.isEmpty()) {
+  private List<Path> disks(MinioVariables all, MinioVariables ofFile) throws IOException {
+    List<Path> named = all.items(Setting.VOLUMES).stream().map(Path::of).toList();
+    if (named.isEmpty() && directories.isEmpty()) {
       throw new UserMistake("name a directory for the data: martlet server /data");
     }
-    return DiskPatterns.expand(given);
+    // MinIO would use those of the file, and earlier releases have used those of the command.
+    if (ofFile.value(Setting.VOLUMES).isPresent()
+        && !directories.isEmpty()
+        && !directories.equals(named)) {
+      throw new UserMistake(
+          "the command and the file of %s name different directories: leave out those without your data"
+              .formatted(MinioEnvFile.VARIABLE));
+    }
+    return DiskPatterns.expand(directories.isEmpty() ? named : directories);
   }
 
-  private MinioAddresses addresses() {
+  private MinioAddresses addresses(MinioVariables variables) {
     return new MinioAddresses(
         Optional.ofNullable(address).or(() -> variables.address(Setting.ADDRESS, Setting.PORT)),
         Optional.ofNullable(console)
-            .or(() -> variables.address(Setting.CONSOLE_ADDRESS, Setting.CONSOLE_PORT)),
+            .or(() -> variables.address(Setting.CONSOLE_ADDRESS, Setting.CONSOLE_PORT))
+            .filter(given -> !given.equals(":0")),
         Optional.ofNullable(storage));
-  }
-
-  /// MinIO would use HTTPS, so plain HTTP must not take its place unnoticed.
-  private void refuseCertificate() {
-    Path found = certificates.resolve("public.crt");
-    if (Files.exists(found) && !variables.namesCertificate()) {
-      throw new UserMistake(
-          "Martlet does not look for certificates. For HTTPS, set %s=%s and MARTLET_PROXY_SERVER__TLS__KEY=%s"
-              .formatted(MinioVariables.CERTIFICATE, found, certificates.resolve("private.key")));
-    }
   }
 }

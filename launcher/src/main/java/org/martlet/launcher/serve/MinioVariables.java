@@ -21,7 +21,10 @@ record MinioVariables(Map<String, String> environment) {
     ACCESS_KEY("ROOT_USER", "ACCESS_KEY"),
     SECRET_KEY("ROOT_PASSWORD", "SECRET_KEY"),
     BUCKETS("DEFAULT_BUCKETS"),
-    VOLUMES("VOLUMES", "DATA_DIR"),
+    VOLUMES("VOLUMES", "DATA_DIR", "ARGS", "ENDPOINTS"),
+    BROWSER("BROWSER"),
+    REDIRECT("BROWSER_REDIRECT"),
+    REDIRECT_URL("BROWSER_REDIRECT_URL"),
     PORT("API_PORT_NUMBER"),
     CONSOLE_PORT("CONSOLE_PORT_NUMBER"),
     SCHEME("SCHEME"),
@@ -59,6 +62,22 @@ record MinioVariables(Map<String, String> environment) {
 
   Optional<String> address(Setting whole, Setting port) {
     return value(whole).or(() -> value(port).map(":"::concat));
+  }
+
+  ConsoleWish console() {
+    Optional<String> url = value(Setting.REDIRECT_URL);
+    if (url.filter(text -> !text.matches("https?://[!-~]+")).isPresent()) {
+      throw new UserMistake(name(Setting.REDIRECT_URL) + " must be a URL such as https://HOST/");
+    }
+    return new ConsoleWish(isOn(Setting.BROWSER), isOn(Setting.REDIRECT), url);
+  }
+
+  private boolean isOn(Setting setting) {
+    String value = value(setting).orElse("on");
+    if (!MinioRestrictions.isOn(value) && !MinioRestrictions.isOff(value)) {
+      throw new UserMistake(name(setting) + " must be on or off");
+    }
+    return MinioRestrictions.isOn(value);
   }
 
   boolean namesCertificate() {

@@ -25,7 +25,7 @@ import org.martlet.launcher.role.ProxyService;
 import org.martlet.proxyserver.ListenTlsConfig;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 
-/// The text that a machine prints when it serves.
+/// The text that a machine prints when it serves, below the line about its readiness.
 final class ServeBanner {
   private ServeBanner() {}
 
@@ -36,7 +36,6 @@ final class ServeBanner {
     Machine machine = home.machine();
     return """
 
-    Martlet is ready.
 
       S3, Swift   %s%s
       console     %s

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import org.martlet.cli.options.NetworkOptions;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.log.Logging;
@@ -70,7 +71,7 @@ public final class ServeCommand implements Callable<Integer> {
       disks = DiskPatterns.expand(disks);
       // Mistakes in variables and options are found before anything is written.
       server.checkVariables();
-      Home home = start.open(disks, network::applyTo, BucketFolders.NONE);
+      Home home = start.open(disks, network::applyTo, UnaryOperator.identity(), BucketFolders.NONE);
       server.run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {

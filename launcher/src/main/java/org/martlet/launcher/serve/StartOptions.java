@@ -40,8 +40,13 @@ final class StartOptions {
   /// Sets the machine up, or applies the command line to it, and takes its home.
   ///
   /// @param network changes what the command line names
+  /// @param ifAlone changes the result, once, if no other machine knows this one
   /// @param folders become buckets, if the machine is new
-  Home open(List<Path> disks, UnaryOperator<Network> network, BucketFolders folders)
+  Home open(
+      List<Path> disks,
+      UnaryOperator<Network> network,
+      UnaryOperator<Network> ifAlone,
+      BucketFolders folders)
       throws IOException {
     Network first = network.apply(Network.ALONE);
     Home home = homes.of(disks);
@@ -62,10 +67,12 @@ final class StartOptions {
     home.serve();
     if (home.exists()) {
       OldHome.catchUp(home, disks);
-      Setup.follow(home, disks, network.apply(home.machine().network()));
+      Network next = network.apply(home.machine().network());
+      Setup.follow(home, disks, home.isAlone() ? ifAlone.apply(next) : next);
     } else {
       home.write(home.firstKeyDue(), String.join("\n", folders.namesWithDue(home)));
-      Setup.found(home, first, Optional.empty(), disks, Optional.ofNullable(erasure));
+      Setup.found(
+          home, ifAlone.apply(first), Optional.empty(), disks, Optional.ofNullable(erasure));
     }
     fast.applyTo(home);
     return home;

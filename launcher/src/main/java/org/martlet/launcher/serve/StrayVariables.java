@@ -60,9 +60,6 @@ public final class StrayVariables {
   private static final List<String> OF_MINIO =
       List.of("ROOT_USER", "ROOT_PASSWORD", "ACCESS_KEY", "SECRET_KEY", "DEFAULT_BUCKETS");
 
-  /// Without these, data would be stored in the clear, or other people let in.
-  private static final Pattern PROTECTIONS = Pattern.compile("MINIO_(KMS|IDENTITY|POLICY)_.*");
-
   /// Kubernetes and Docker make these for each service, also for one named martlet or minio.
   private static final Pattern OF_SERVICE =
       Pattern.compile(".*_(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_.*)?)");
@@ -78,12 +75,11 @@ public final class StrayVariables {
       Optional<String> meant = meant(name).filter(right -> !isSet(environment, right));
       if (meant.isPresent()) {
         problems.add("%s is not a variable of Martlet: name it %s".formatted(name, meant.get()));
-      } else if (PROTECTIONS.matcher(name).matches()) {
-        problems.add(
-            name
-                + " is not a variable of Martlet: remove it, and see docs/run/encryption.md and docs/run/identity-providers.md");
       } else {
-        unread.add(name);
+        MinioRestrictions.advice(name, environment.getOrDefault(name, ""))
+            .ifPresentOrElse(
+                advice -> problems.add(name + " is not a variable of Martlet: " + advice),
+                () -> unread.add(name));
       }
     }
     if (!problems.isEmpty()) {

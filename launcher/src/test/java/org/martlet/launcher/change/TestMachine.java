@@ -49,6 +49,7 @@ import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.serve.Setup;
 import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.ProxyServerConfig;
+import org.martlet.proxyserver.StartGate;
 import org.martlet.storageservice.SmallObjects;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -203,7 +204,9 @@ public final class TestMachine implements AutoCloseable {
     client = NodeClient.over(runtime.client(), cluster, Duration.ofSeconds(30));
     StorageNode.startBesideProxy(home.etc(), cluster, runtime, running);
     proxy =
-        ProxyService.start(home.file(ConfigRole.PROXY_SERVER), cluster, runtime, running).proxy();
+        ProxyService.start(
+                home.file(ConfigRole.PROXY_SERVER), StartGate.OPEN, cluster, runtime, running)
+            .proxy();
     objects = proxy.ownObjects("test", SmallObjects.MAX_BYTES);
     return this;
   }

@@ -67,6 +67,7 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.keymanager.KeyFile;
+import org.martlet.proxyserver.StartGate;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -195,7 +196,8 @@ abstract class NodeCase {
         "http://"
             + HOST
             + ":"
-            + ProxyService.start(root.resolve("proxy-server.toml"), cluster, runtime, running)
+            + ProxyService.start(
+                    root.resolve("proxy-server.toml"), StartGate.OPEN, cluster, runtime, running)
                 .proxy()
                 .port();
     InstantSource clock = runtime.clock();

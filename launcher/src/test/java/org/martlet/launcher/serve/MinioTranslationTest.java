@@ -86,7 +86,7 @@ class MinioTranslationTest {
     home.write(home.firstKeyDue(), "photos");
     List<Path> disks = List.of(Files.createDirectories(work.resolve("d1/logs")).getParent());
     StartOptions start = CommandLine.populateCommand(new StartOptions(), "--home=" + home.root());
-    start.open(disks, known -> known, BucketFolders.in(disks));
+    start.open(disks, known -> known, known -> known, BucketFolders.in(disks));
     assertThat(BucketFolders.due(home)).containsExactly("photos", "logs");
   }
 

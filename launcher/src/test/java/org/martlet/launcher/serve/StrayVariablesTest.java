@@ -39,14 +39,29 @@ class StrayVariablesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"MINIO_KMS_SECRET_KEY", "MINIO_IDENTITY_LDAP_SERVER_ADDR"})
-  void soIsOneThatWouldProtectSomething(String name) {
-    assertThatThrownBy(() -> StrayVariables.check(Map.of(name, "sesame")))
+  @CsvSource({
+    "MINIO_KMS_SECRET_KEY, sesame,",
+    "MINIO_KMS_AUTO_ENCRYPTION, on, off",
+    "MINIO_IDENTITY_LDAP_SERVER_ADDR, sesame,",
+    "MINIO_IAM_OPA_URL, sesame,",
+    "MINIO_API_ROOT_ACCESS, off, on",
+    "MINIO_BROWSER, off, ON",
+    "MINIO_WORM, on, off",
+    "MINIO_STS_DURATION, 3599s, 59m60s",
+    "MINIO_BROWSER_SESSION_DURATION, 1.5h, 365d",
+    "MINIO_INTERFACE, vrf0,",
+    "MINIO_CONFIG_ENV_FILE, /etc/default/minio,"
+  })
+  void soIsOneThatWouldProtectSomething(String name, String value, String harmless) {
+    assertThatThrownBy(() -> StrayVariables.check(Map.of(name, value)))
         .hasMessageStartingWith(name);
+    if (harmless != null) {
+      assertThat(StrayVariables.check(Map.of(name, harmless)).orElseThrow()).contains("no effect");
+    }
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"MINIO_BROWSER", "MARTLET_VERSION", "MARTLET_PORT", "MARTLET_HOST"})
+  @ValueSource(strings = {"MINIO_UPDATE", "MARTLET_VERSION", "MARTLET_PORT", "MARTLET_HOST"})
   void othersAreNamed(String name) {
     assertThat(StrayVariables.check(Map.of(name, "sesame")).orElseThrow())
         .contains(name)

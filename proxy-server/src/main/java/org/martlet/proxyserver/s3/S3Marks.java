@@ -5,15 +5,18 @@ import java.util.Locale;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
+import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.Failure;
 
 /// What marks a request as one to the S3 API, for the dispatcher.
 public final class S3Marks {
   private final List<String> domains;
   private final S3Api api;
+  private final BucketNames names;
 
   /// @param domains see [S3Config]
-  public S3Marks(List<String> domains, S3Api api) {
+  public S3Marks(List<String> domains, S3Api api, BucketNames names) {
+    this.names = names;
     this.domains = domains;
     this.api = api;
   }
@@ -82,6 +85,15 @@ public final class S3Marks {
     return request.method().equals("POST")
         && request.rawPath().matches("/(?!v1)[^/]{3,}/?")
         && PostObject.isForm(request);
+  }
+
+  /// Whether an account has made a bucket of this name, or nobody can tell now. Blocks.
+  public boolean mayHaveBucket(String name) {
+    try {
+      return !names.claimants(name).isEmpty();
+    } catch (Failure unavailable) {
+      return true;
+    }
   }
 
   /// Whether it names a bucket that is open to others. Blocks.

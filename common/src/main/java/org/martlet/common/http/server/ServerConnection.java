@@ -1,5 +1,6 @@
 package org.martlet.common.http.server;
 
+import com.google.common.net.HostAndPort;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -9,10 +10,13 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
+import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.link.LinkUpgrade;
@@ -448,10 +452,9 @@ final class ServerConnection extends Connection implements ServerState.Guest {
       return false;
     }
     RequestLine line = RequestLine.parse(parser.startLine());
-    if (misdirected && !HealthPage.isAsked(line)) {
-      throw new BadMessage(421, "This port takes HTTPS only: use https:// in the URL.");
-    }
     Headers headers = parser.finish();
+    HttpHandler handler =
+        misdirected && !HealthPage.isAsked(line) ? toHttps(line, headers) : server.handler();
     int hosts = headers.all("Host").size();
     if (hosts > 1 || (hosts == 0 && line.minor() > 0)) {
       throw new BadMessage(hosts > 1 ? "There are two Host headers." : "There is no Host header.");
@@ -465,8 +468,18 @@ final class ServerConnection extends Connection implements ServerState.Guest {
     ServerExchange next = new ServerExchange(this, line, headers, framing, held);
     exchange = next;
     server.requestBegan();
-    next.start(server.handler());
+    next.start(handler);
     return exchange == null && channel().isActive();
+  }
+
+  /// Only the first page is led on: a link with a signature must not seem to work without TLS.
+  private static HttpHandler toHttps(RequestLine line, Headers headers) throws BadMessage {
+    Optional<HostAndPort> host = BrowserRedirect.host(line.method(), headers);
+    if (host.isEmpty() || !line.target().equals("/")) {
+      throw new BadMessage(421, "This port takes HTTPS only: use https:// in the URL.");
+    }
+    String url = "https://" + host.get().withDefaultPort(80) + "/";
+    return request -> CompletableFuture.completedFuture(BrowserRedirect.to(url));
   }
 
   private void becomeLink(ServerLink link, Framing framing) throws BadMessage {
