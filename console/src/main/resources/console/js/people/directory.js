@@ -14,7 +14,7 @@ import { byBytes, shown } from '../words.js';
  * @typedef {{user: string, groups: string[], created?: string, key_created?: string, valid?: boolean,
  *   disabled?: boolean, member_of?: string[]}} User
  * @typedef {{name: string, built_in: boolean, users: string[], groups: string[]}} Policy
- * @typedef {{group: string, members: string[]}} Group
+ * @typedef {{group: string, members: string[], locks_out?: boolean}} Group
  * @typedef {{me: Me, account: string, users: User[], policies: Policy[], groups?: Group[]}} Directory of one account
  * @typedef {{me: Me, place: import('../page/menu.js').Place}} Page
  * @typedef {{policy: string, kind: 'users' | 'groups', name: string, wanted: boolean}} Attachment

@@ -91,7 +91,9 @@ function State({ all, name, reload }) {
     note(`${shown(name)} is ${isDisabled ? 'enabled' : 'disabled'}.`);
     reload();
   };
-  return html`${isDisabled && html`<p class="wrong">This group is disabled: it grants nothing, but its Denys bind.</p>`}
+  const effect = all.groups?.find(one => one.group === name)?.locks_out
+    ? 'its members are refused everything' : 'it grants nothing, but its Denys bind';
+  return html`${isDisabled && html`<p class="wrong">This group is disabled: ${effect}.</p>`}
     ${all.me.role === 'operator' && (isDisabled || isPlain(all, name))
       && html`<div class="controls"><button onClick=${change}>${act} group</button></div>`}`;
 }

@@ -171,6 +171,17 @@ class TakingRightsIT {
   }
 
   @Test
+  void aNewUserDoesNotInheritTheAclOfAnObject() throws Exception {
+    user("single");
+    ok(owner, "s3 PUT /open/file miaow");
+    ok(
+        owner,
+        "s3 PUT /open/file?acl= <AccessControlPolicy><AccessControlList><Grant><Grantee xmlns:xsi='http://www.w3.org/2001/XMLSchema-instance' xsi:type='CanonicalUser'><ID>test:single</ID></Grantee><Permission>READ</Permission></Grant></AccessControlList></AccessControlPolicy>");
+    ok(owner, "martlet DELETE users/test:single");
+    assertThat(owner.send(http, addUser("single")).body()).contains("AUTH_test/open");
+  }
+
+  @Test
   void aGroupThatMcDisablesLocksItsMembersOut() throws Exception {
     AdminSender member = user("locked");
     ok(owner, "mc* POST idp/builtin/policy/attach {'user':'locked','policies':['consoleAdmin']}");
@@ -185,7 +196,19 @@ class TakingRightsIT {
         .containsOnly(403);
     assertThat(ok(owner, "martlet GET groups/interns")).contains("\"locks_out\":true");
 
+    String join = "mc PUT update-group-members {'group':'interns','members':['%s']}";
+    assertThat(status(owner, join.formatted("tester"))).isEqualTo(409);
+
     ok(root, "martlet POST groups/interns/enable");
+    assertThat(lists("locked")).isEqualTo(204);
+    String disabled = join.formatted("mistyped").replace("}", ",'groupStatus':'disabled'}");
+    assertThat(status(root, disabled)).isEqualTo(404);
+    assertThat(lists("locked")).isEqualTo(204);
+
+    ok(root, "mc PUT set-group-status?group=interns&status=disabled");
+    ok(root, join.formatted("locked").replace("}", ",'isRemove':true}"));
+    ok(root, "mc PUT update-group-members {'group':'interns','isRemove':true}");
+    ok(root, join.formatted("locked"));
     assertThat(lists("locked")).isEqualTo(204);
   }
 
@@ -215,5 +238,8 @@ class TakingRightsIT {
         .contains(groups, "\"inline_policies\":[\"own\"]");
     assertThat(ok(owner, "mc GET user-info?accessKey=shown")).contains("inline:user:shown:own");
     assertThat(ok(owner, "mc GET info-canned-policy?name=inline:user:shown:own")).contains("s3:*");
+    ok(
+        owner,
+        "mc PUT set-user-or-group-policy?isGroup=false&policyName=inline:user:shown:own&userOrGroup=shown");
   }
 }

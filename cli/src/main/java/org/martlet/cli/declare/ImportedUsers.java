@@ -274,15 +274,22 @@ final class ImportedUsers {
     boolean isDisabled = wanted.isOff() || !gains.isEmpty();
     Optional<String> key =
         wanted.user.secret().reveal().isEmpty() ? Optional.empty() : password(wanted);
-    NewUser asked =
-        new NewUser(false, wanted.groups, Optional.of(wanted.login), Optional.of(isDisabled), key);
     run.create(
         subject,
         words(wanted.name.here(), wanted.user.name(), wanted.groups, attached, isDisabled),
         () -> {
           run.record().add(wanted.name.claim());
           policies.attach(attached, List.of(wanted.login), List.of());
-          run.api().createUser(asked);
+          // What is still granted to a removed namesake is among the gains.
+          boolean keeps = !gains.isEmpty() && run.api().keys(wanted.login).isEmpty();
+          run.api()
+              .createUser(
+                  new NewUser(
+                      keeps,
+                      wanted.groups,
+                      Optional.of(wanted.login),
+                      Optional.of(isDisabled),
+                      key));
           if (wanted.isOff()) {
             run.record().add(Import.disabled(subject));
           }

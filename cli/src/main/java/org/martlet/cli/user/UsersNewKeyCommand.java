@@ -14,7 +14,8 @@ import tools.jackson.databind.JsonNode;
     mixinStandardHelpOptions = true,
     description = {
       "Give a user another key to log in with.",
-      "Within seconds, the old key, its tokens and its sessions end. Access keys stay."
+      "Within seconds, the old key, its tokens and its sessions end. Access keys stay,",
+      "but one with the user's name whose secret is the old key gets the new one."
     },
     footer = {"", UserCommand.EXIT_CODES})
 final class UsersNewKeyCommand extends LoginCommand {

@@ -86,7 +86,14 @@ record AttachmentRoutes(Administration admin) {
             Splitter.on(',')
                 .trimResults()
                 .omitEmptyStrings()
-                .splitToList(String.join(",", call.parameters("policyName"))));
+                .splitToStream(String.join(",", call.parameters("policyName")))
+                // Clients send back what they were shown, and inline policies stay.
+                .filter(
+                    one ->
+                        InlineName.parse(manager, one)
+                            .filter(own -> own.holder().equals(holder))
+                            .isEmpty())
+                .toList());
     Set<String> before =
         holder.isUser()
             ? CannedPolicies.namesOf(admin.users().get(manager, holder.name()))

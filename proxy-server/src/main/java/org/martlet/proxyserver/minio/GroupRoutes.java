@@ -40,6 +40,7 @@ record GroupRoutes(GroupAdministration groups) {
     if (!asked.isRemove) {
       // As at MinIO, "enabled" leaves a disabled group as it is.
       if (asked.groupStatus.filter(MinioCall::isDisabled).isPresent()) {
+        groups.mustTake(manager, asked.group, logins);
         groups.lockOut(manager, asked.group);
       }
       groups.addMembers(manager, asked.group, logins);

@@ -102,7 +102,7 @@ record UserRoutes(Administration admin) {
         return;
       }
       // Jobs skip a user who exists, so this one would never get a key.
-      admin.users().remove(manager, login, false);
+      admin.users().undoCreation(manager, login);
       throw refused;
     }
   }

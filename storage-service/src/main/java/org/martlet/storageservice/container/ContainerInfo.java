@@ -3,6 +3,7 @@ package org.martlet.storageservice.container;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -219,5 +220,10 @@ public record ContainerInfo(
           }
         });
     return Collections.unmodifiableSortedMap(selected);
+  }
+
+  /// Whether the ACL of one of its objects is known to have named a user or a group.
+  public boolean hasNamedInObjectAcl(String name) {
+    return new ObjectGrants(this).nameAnyOf(Set.of(name));
   }
 }

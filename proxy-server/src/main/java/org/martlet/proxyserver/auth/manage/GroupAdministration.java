@@ -140,11 +140,7 @@ public final class GroupAdministration {
   public void addMembers(Manager manager, String name, Set<String> logins)
       throws InterruptedException {
     manager.changes("group:AddMembers", name).detail("users", logins);
-    rights.mustOwn(manager, manager.account());
-    mustBeUsable(manager, name);
-    for (String login : logins) {
-      directory.mustManage(manager, Holder.user(login));
-    }
+    mustTake(manager, name, logins);
     directory.change(
         manager,
         all ->
@@ -153,6 +149,21 @@ public final class GroupAdministration {
                 old ->
                     (all.groups().contains(name) ? old : Profile.of(directory.now(), Labels.NONE))
                         .withMembers(Sets.union(old.members(), logins))));
+  }
+
+  /// Refuses what [#addMembers] would refuse.
+  public void mustTake(Manager manager, String name, Set<String> logins)
+      throws InterruptedException {
+    rights.mustOwn(manager, manager.account());
+    mustBeUsable(manager, name);
+    for (String login : logins) {
+      directory.mustManage(manager, Holder.user(login));
+    }
+    if (logins.contains(manager.by().id())
+        && !manager.by().isResellerAdmin()
+        && disabled.readLockedOut(manager.account()).contains(name)) {
+      throw new ApiException(409, "You would lock yourself out: " + name + " is disabled.");
+    }
   }
 
   /// Takes users out, if they are members. For a cluster group, that takes an operator.
@@ -214,6 +225,12 @@ public final class GroupAdministration {
           }
           return all.without(group);
         });
+    // As at MinIO, a new group of the name locks nobody out. But a provider may have members in
+    // it, so only an operator's removal ends that.
+    if (manager.by().isResellerAdmin()
+        && disabled.readLockedOut(manager.account()).contains(name)) {
+      disabled.set(manager.account(), name, false);
+    }
   }
 
   /// Only for operators: an owner could get back what a cluster group has in other accounts.

@@ -172,6 +172,7 @@ public final class RemovedUsers {
     private boolean grants(ContainerInfo bucket) {
       return ContainerAcl.parse(bucket.readAcl()).allowsAnyOf(Set.of(login))
           || ContainerAcl.parse(bucket.writeAcl()).allowsAnyOf(Set.of(login))
+          || bucket.hasNamedInObjectAcl(login)
           || bucket.rules().policy().filter(policy -> policy.favours(user, peer)).isPresent();
     }
   }

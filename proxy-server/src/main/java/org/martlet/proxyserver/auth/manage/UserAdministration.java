@@ -88,7 +88,8 @@ public final class UserAdministration {
   /// @param next the position of the next page; empty at the end
   public record Page(List<User> users, Optional<String> next) {}
 
-  /// @param doubt why the new password will not last
+  /// @param doubt why the new password will not last, or what has become of the key with the
+  ///     user's name
   public record NewPassword(StoredUsers.Made made, Optional<String> doubt) {}
 
   UserAdministration(
@@ -172,11 +173,16 @@ public final class UserAdministration {
     return users.list(whose, after, limit);
   }
 
-  /// The groups that its account lists a user in, for a caller who may see the user.
+  /// The groups that its account lists a user in, for a caller who may see the user. None while
+  /// they cannot be read: users must be listed and changed all the same.
   public List<String> memberOf(String login) {
-    return directory.policies().groupsOf(OwnUsers.tenantOf(login), login).stream()
-        .sorted()
-        .toList();
+    try {
+      return directory.policies().groupsOf(OwnUsers.tenantOf(login), login).stream()
+          .sorted()
+          .toList();
+    } catch (Failure unreadable) {
+      return List.of();
+    }
   }
 
   /// The groups of the users of `proxy-server.toml`, by their logins.
@@ -353,9 +359,18 @@ public final class UserAdministration {
     }
     StoredUser user =
         users.changeKey(login, password(manager, Optional.of(next)), control(manager)).user();
+    Optional<String> doubt = guard.resetsPassword(login);
+    if (doubt.isEmpty()) {
+      String fate =
+          keys.ofName(login, next::equals).isPresent()
+              ? " now has this password as its secret."
+              : twin.isPresent()
+                  ? " now has a secret that nobody knows."
+                  : " keeps a secret of its own.";
+      doubt = keys.ofName(login, any -> true).map(one -> "The access key " + one.key().id() + fate);
+    }
     return new NewPassword(
-        new StoredUsers.Made(user, given.isEmpty() ? Optional.of(next) : Optional.empty()),
-        guard.resetsPassword(login));
+        new StoredUsers.Made(user, given.isEmpty() ? Optional.of(next) : Optional.empty()), doubt);
   }
 
   /// Tells whether a user has this password, so that a repeated declaration ends no session. Only
@@ -467,6 +482,12 @@ public final class UserAdministration {
     if (!directory.policies().forgetUser(login) && revoked == 0 && !existed) {
       throw StoredUsers.unknown(login);
     }
+  }
+
+  /// Removes a user whom the same request has created, and leaves its name free.
+  public void undoCreation(Manager manager, String login) throws InterruptedException {
+    remove(manager, login, false);
+    removed.forget(login);
   }
 
   private boolean removeHidden(String login) throws InterruptedException {
