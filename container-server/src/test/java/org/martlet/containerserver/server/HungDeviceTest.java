@@ -40,6 +40,7 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.ManualClock;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.containerserver.listing.DigestKey;
 import org.martlet.containerserver.listing.FaultyKeyValues;
 import org.martlet.containerserver.listing.ListingStoreConfig;
@@ -204,7 +205,7 @@ class HungDeviceTest {
                 });
     assertThat(databases.awaitHang()).isTrue();
     CompletableFuture<?> waiting = put(first);
-    clock.advance(Duration.ofSeconds(3));
+    clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
     assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS))
         .hasMessageContaining("waited too long");
     assertThat(hanging).isNotDone();

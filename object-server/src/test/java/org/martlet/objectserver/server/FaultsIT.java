@@ -36,6 +36,7 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BlockSums;
 import org.martlet.common.protocol.Standing;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.server.ObjectNode.Answer;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -304,7 +305,7 @@ class FaultsIT {
         Waiting.await("every upload in its sync", () -> hang.matches() == threads);
         Future<Answer> further = clients.submit(() -> put("/a/c/x", bytes(ObjectNode.INLINE + 1)));
         Waiting.await("it is queued", () -> hasWaitingWork());
-        node.clock.advance(Duration.ofSeconds(3));
+        node.clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
         assertThat(further.get(20, TimeUnit.SECONDS).status()).isEqualTo(503);
         assertThat(put("/a/c/small", bytes(10)).status()).isEqualTo(201);
         assertThat(node.send("GET", "/a/c/small").body()).isEqualTo(bytes(10));
@@ -353,7 +354,7 @@ class FaultsIT {
       }
       Waiting.await("eight writes in the queue", () -> node.store().queued() == 8);
       assertThat(node.budget.left()).isEqualTo((8 << 20) - 11 - 8 * 50_000);
-      node.clock.advance(Duration.ofSeconds(3));
+      node.clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
       for (Future<Answer> each : waiting) {
         assertThat(each.get(20, TimeUnit.SECONDS).status()).isEqualTo(503);
       }

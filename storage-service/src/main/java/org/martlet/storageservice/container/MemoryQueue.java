@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// The requests that wait for a [SharedMemory] or its pools.
 ///
@@ -20,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 /// - Bound: one entry for each request, and so for each connection.
 /// - Threads: any. Its lock is taken before those of the memory.
 final class MemoryQueue {
+  private static final long LOOK_NANOS = Duration.ofMillis(500).toNanos();
+
   private record Line(SharedMemory memory, Payer payer) {}
 
   private record Waiter(long bytes, CountDownLatch granted) {}
@@ -31,8 +34,10 @@ final class MemoryQueue {
   /// Lets releases pass without the lock while nobody waits.
   private volatile int size;
 
+  /// @param isInVain ends the wait; asked at once, and then twice a second
   /// @return whether the bytes were taken from the memory
-  boolean await(SharedMemory memory, Payer payer, long bytes, Duration patience)
+  boolean await(
+      SharedMemory memory, Payer payer, long bytes, Duration patience, BooleanSupplier isInVain)
       throws InterruptedException {
     Line line = new Line(memory, payer);
     Waiter waiter = new Waiter(bytes, new CountDownLatch(1));
@@ -42,7 +47,14 @@ final class MemoryQueue {
       serve();
     }
     try {
-      return waiter.granted.await(patience.toNanos(), TimeUnit.NANOSECONDS) || !leave(line, waiter);
+      for (long left = patience.toNanos(); left > 0; left -= LOOK_NANOS) {
+        if (waiter.granted.getCount() == 0
+            || isInVain.getAsBoolean()
+            || waiter.granted.await(Math.min(left, LOOK_NANOS), TimeUnit.NANOSECONDS)) {
+          break;
+        }
+      }
+      return !leave(line, waiter);
     } catch (InterruptedException e) {
       if (!leave(line, waiter)) {
         memory.take(payer, -bytes);

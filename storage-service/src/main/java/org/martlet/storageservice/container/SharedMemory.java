@@ -3,6 +3,7 @@ package org.martlet.storageservice.container;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
@@ -119,7 +120,13 @@ public final class SharedMemory {
     ///
     /// @return false if that takes too long; then nothing has changed
     public boolean await(long bytes, Duration patience) throws InterruptedException {
-      if (!queue.await(SharedMemory.this, payer, bytes, patience)) {
+      return await(bytes, patience, () -> false);
+    }
+
+    /// The same, but gives up once the wait seems to be in vain.
+    public boolean await(long bytes, Duration patience, BooleanSupplier isInVain)
+        throws InterruptedException {
+      if (!queue.await(SharedMemory.this, payer, bytes, patience, isInVain)) {
         return false;
       }
       synchronized (this) {

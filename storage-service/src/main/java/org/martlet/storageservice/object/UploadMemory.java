@@ -1,11 +1,12 @@
 package org.martlet.storageservice.object;
 
 import com.google.common.base.Ticker;
-import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 import org.martlet.storageservice.container.FragmentsAway;
 import org.martlet.storageservice.container.MemoryFailure;
@@ -19,12 +20,9 @@ import org.martlet.storageservice.container.SharedMemory;
 /// - Threads: any; a [Part] belongs to one.
 final class UploadMemory {
   /// A client is slow once the server has waited for a second to get so many bytes.
-  private static final int PACE_BYTES = 256 << 10;
+  private static final int PACE_BYTES = 1 << 20;
 
   private static final long PACE_NANOS = Duration.ofSeconds(1).toNanos();
-
-  /// By then, holders that have just begun have shown their pace.
-  private static final Duration FIRST_WAIT = Duration.ofMillis(1500);
 
   private static final String WHY = "Too many uploads run at once. Send fewer at a time.";
 
@@ -81,17 +79,16 @@ final class UploadMemory {
     /// @throws FragmentsAway if there is none without patience, or slow clients hold it
     /// @throws MemoryFailure if it has waited in vain
     void take(long bytes, Duration patience) throws InterruptedException {
-      Duration first = Comparators.min(patience, FIRST_WAIT);
-      for (Duration wait : List.of(Duration.ZERO, first, patience.minus(first))) {
-        if (memory.await(bytes, wait)) {
-          holders.add(this);
-          return;
-        }
-        if (patience.isZero() || isHeldBySlow(payer)) {
-          throw new FragmentsAway(WHY);
-        }
+      var sawSlow = new AtomicBoolean();
+      BooleanSupplier isInVain =
+          () -> {
+            sawSlow.set(isHeldBySlow(payer));
+            return sawSlow.get();
+          };
+      if (!memory.await(bytes, patience, isInVain)) {
+        throw patience.isZero() || sawSlow.get() ? new FragmentsAway(WHY) : new MemoryFailure(WHY);
       }
-      throw new MemoryFailure(WHY);
+      holders.add(this);
     }
 
     /// Gives back what exceeds this size.

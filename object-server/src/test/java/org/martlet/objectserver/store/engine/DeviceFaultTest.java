@@ -25,6 +25,7 @@ import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.recon.VolumesReport;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.BlobWriter;
@@ -297,7 +298,7 @@ class DeviceFaultTest {
                   Precondition.NONE,
                   DueTargets.NONE));
       writer.close();
-      machine.millis.addAndGet(Duration.ofSeconds(2).toMillis());
+      machine.millis.addAndGet(RequestDeadline.IN_QUEUE.toMillis());
       CompletableFuture<MutationOutcome> late = store.submit(Samples.put(3, 100, BODY));
       store.refuseOverdue();
       assertThat(early).isNotDone();
