@@ -83,6 +83,11 @@ final class FirstUserWork implements AutoCloseable {
         : whyRefused().or(() -> Optional.of("the first key and buckets are not stored yet"));
   }
 
+  /// The first start of a member may wait for the other machines, which must be able to start.
+  Optional<String> whyMemberNotReady() {
+    return isFirstStart || admitsClients() ? whyRefused() : whyNotReady();
+  }
+
   /// Empty unless the cluster refuses what the variables ask for. Anybody may ask for readiness, so
   /// only the log has the names.
   Optional<String> whyRefused() {

@@ -238,8 +238,7 @@ public final class MachineServer {
             key -> print(out, ServeBanner.firstKey(user, key, url)));
     context.running().add("first user", work).start();
     begun.complete(work);
-    // Other machines must be able to start while this one waits for them.
-    context.runtime().readiness().add(home.isAlone() ? work::whyNotReady : work::whyRefused);
+    context.runtime().readiness().add(home.isAlone() ? work::whyNotReady : work::whyMemberNotReady);
     return () -> {
       welcome(context.runtime().readiness(), banner, out);
       work.welcomed();

@@ -112,19 +112,23 @@ public final class MinioServerCommand implements Callable<Integer> {
   }
 
   private List<Path> disks(MinioVariables all, MinioVariables ofFile) throws IOException {
-    List<Path> named = all.items(Setting.VOLUMES).stream().map(Path::of).toList();
+    List<Path> named = volumes(all);
     if (named.isEmpty() && directories.isEmpty()) {
       throw new UserMistake("name a directory for the data: martlet server /data");
     }
-    // MinIO would use those of the file, and earlier releases have used those of the command.
-    if (ofFile.value(Setting.VOLUMES).isPresent()
-        && !directories.isEmpty()
-        && !directories.equals(named)) {
+    // MinIO would use those of the file, and earlier releases have used the others.
+    List<Path> others =
+        directories.isEmpty() ? volumes(new MinioVariables(environment)) : directories;
+    if (!volumes(ofFile).isEmpty() && !others.isEmpty() && !others.equals(volumes(ofFile))) {
       throw new UserMistake(
-          "the command and the file of %s name different directories: leave out those without your data"
-              .formatted(MinioEnvFile.VARIABLE));
+          "the file of %s names the directories %s, but the command or a variable names %s: leave out those without your data"
+              .formatted(MinioEnvFile.VARIABLE, volumes(ofFile), others));
     }
     return DiskPatterns.expand(directories.isEmpty() ? named : directories);
+  }
+
+  private static List<Path> volumes(MinioVariables variables) {
+    return variables.items(Setting.VOLUMES).stream().map(Path::of).toList();
   }
 
   private MinioAddresses addresses(MinioVariables variables) {
