@@ -334,13 +334,17 @@ class UserRequestsTest {
   @Test
   void aKeyWhoseSecretLogsInIsNotChangedInVain() throws Exception {
     String password = one.add("test:ann", "");
-    one.ask(
-        "PUT",
-        "/api/v1/keys/ann",
-        "{\"user\": \"test:ann\", \"secret_access_key\": \"" + password + "\"}");
+    for (String id : List.of("ann", "robot")) {
+      one.ask(
+          "PUT",
+          "/api/v1/keys/" + id,
+          "{\"user\": \"test:ann\", \"secret_access_key\": \"" + password + "\"}");
+    }
     String change = "{\"secret_access_key\": \"another one\"}";
-    refused(409, "password first", () -> one.ask("POST", "/api/v1/keys/ann", change));
-    assertThat(one.json("POST", USERS + "/test:ann/key", "").path("warnings")).hasSize(1);
-    assertThat(one.ask("POST", "/api/v1/keys/ann", change).status()).isEqualTo(200);
+    refused(409, "password first", () -> one.ask("POST", "/api/v1/keys/robot", change));
+    assertThat(one.json("POST", USERS + "/test:ann/key", "").path("warnings").toString())
+        .contains("ann now has this password");
+    assertThat(one.ask("POST", "/api/v1/keys/robot", change).status()).isEqualTo(200);
+    refused(409, "follows that password", () -> one.ask("POST", "/api/v1/keys/ann", change));
   }
 }
