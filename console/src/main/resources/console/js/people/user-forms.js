@@ -109,8 +109,8 @@ export function NewKey({ close, login }) {
   const [key, set] = useState(''), isOwn = login === who()?.user;
   return html`<${Change} title=${`New log-in key for ${shown(login)}`} act="Replace the key" close=${close}
     send=${() => json('POST', userPath(login) + '/key', key ? { key } : {})}>
-    <p>The old key ends, and with it everything that is signed in with it. Access keys stay. If one has the user’s name as
-      its id and the old key as its secret, it gets the new one.</p>
+    <p>The old key ends, and with it everything that is signed in with it. Access keys stay. If one has the
+      user’s name as its id and the old key as its secret, it gets the new one.</p>
     ${isOwn && html`<p><b>This is you.</b> You will be signed out, so choose the key yourself, and note it first.</p>`}
     <${Field} label=${isOwn ? 'Key' : 'Key (empty for a random one)'} required=${isOwn}
       value=${key} set=${set} /><//>`;

@@ -18,7 +18,6 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FragmentsAway;
-import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.object.Objects.NewObject;
@@ -61,7 +60,7 @@ final class CodedWrites {
   /// @param waits whether it waits for memory; a lack of it is a [FragmentsAway] otherwise, or if
   ///     slow clients hold it
   /// @throws FragmentsAway only before any of the content is lost
-  /// @throws MemoryFailure if it has waited in vain
+  /// @throws Failure if it has waited in vain
   Stored put(
       BodyStore records,
       ObjectTarget target,
