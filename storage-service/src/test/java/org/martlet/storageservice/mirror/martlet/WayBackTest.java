@@ -180,7 +180,7 @@ class WayBackTest {
             assertThatCode(() -> second.send(written)).doesNotThrowAnyException();
           }
         };
-    var _ = catchThrowable(() -> first.send(removed));
+    Throwable unused = catchThrowable(() -> first.send(removed));
     first.name.meanwhile = () -> {};
     second.walk();
     first.walk();
