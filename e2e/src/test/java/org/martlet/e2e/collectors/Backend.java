@@ -28,6 +28,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ObjectFacts;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
@@ -175,6 +176,10 @@ final class Backend implements AutoCloseable {
   JsonNode report(String name) throws IOException {
     return Json.MAPPER.readTree(
         ok(send("GET", anyDevice(), "/recon/martlet/" + name, EMPTY)).body());
+  }
+
+  ReplicationReport replication() throws IOException {
+    return Json.MAPPER.treeToValue(report("replication"), ReplicationReport.class);
   }
 
   /// Steers the background work of the process.

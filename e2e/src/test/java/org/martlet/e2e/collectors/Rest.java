@@ -40,7 +40,7 @@ final class Rest {
   ///
   /// @return whatever still works, has work left, or fails
   List<String> unrest() throws IOException {
-    var report = Json.MAPPER.treeToValue(backend.report("replication"), ReplicationReport.class);
+    var report = backend.replication();
     assertThat(report.keptParts()).as("parts that only the second witness has saved").isNull();
     List<String> unrest = new ArrayList<>();
     for (var service : report.services()) {

@@ -20,12 +20,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.FakeClock;
 import org.martlet.e2e.LocalCluster;
@@ -110,6 +113,7 @@ class WritersAndCollectorsIT {
   @TempDir private Path root;
 
   @Test
+  @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void everyByteOfEveryWriterOutlastsEveryCollector() throws Exception {
     assumeTrue(FakeClock.isPossible(), "needs faketime");
     Path data = configure("here");
@@ -190,7 +194,7 @@ class WritersAndCollectorsIT {
       Rest rest = new Rest(backend, start);
       assertAll(
           daysLater + " days later",
-          () -> awaitNone("decoys that stay", () -> decoysLeft(backend, due)),
+          () -> awaitRemoval(backend, due),
           () -> awaitNone("work that does not come to rest", rest::unrest),
           () -> assertThat(damage(cluster)).as("damaged objects, by writer").isEmpty());
       for (Planted each : planted) {
@@ -200,6 +204,31 @@ class WritersAndCollectorsIT {
       }
       return rest;
     }
+  }
+
+  /// The first pass of lifecycle rules visits all buckets in turn, for as long as the machine
+  // needs.
+  /// So a decoy stays only if the services have removed nothing during a whole wait.
+  private void awaitRemoval(Backend backend, Predicate<Collector> due) throws Exception {
+    while (true) {
+      long before = removals(backend);
+      try {
+        awaitNone("decoys that stay", () -> decoysLeft(backend, due));
+        return;
+      } catch (AssertionError e) {
+        if (removals(backend) == before) {
+          throw new AssertionError(e.getMessage() + "; " + services(backend), e);
+        }
+      }
+    }
+  }
+
+  private static long removals(Backend backend) throws IOException {
+    return services(backend).stream().mapToLong(ReplicationReport.Service::done).sum();
+  }
+
+  private static List<ReplicationReport.Service> services(Backend backend) throws IOException {
+    return backend.replication().services();
   }
 
   private List<String> decoysLeft(Backend backend, Predicate<Collector> due) throws IOException {
