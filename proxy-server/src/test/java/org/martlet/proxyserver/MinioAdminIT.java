@@ -104,6 +104,10 @@ class MinioAdminIT {
     assertThat(proxy.audited.toString()).contains("user:Create").doesNotContain("-secret");
     assertThat(owner.ask("PUT update-group-members", "{'group':'staff','isRemove':true}"))
         .contains("XMinioAdminGroupNotEmpty");
+    String twice = "{'group':'staff','isRemove':%s,'remove':true}";
+    assertThat(owner.ask("PUT update-group-members", twice.formatted(true)))
+        .contains("XMinioAdminGroupNotEmpty");
+    assertThat(owner.ask("PUT update-group-members", twice.formatted(false))).startsWith("400");
   }
 
   @Test

@@ -16,10 +16,12 @@ import org.martlet.storageservice.rights.OwnUsers;
 
 /// `mc admin group`.
 record GroupRoutes(GroupAdministration groups) {
+  /// @param remove MinIO's library for Java repeats `isRemove` under this name
   record Membership(
       String group,
       @OrEmpty List<String> members,
       @OrEmpty boolean isRemove,
+      Optional<Boolean> remove,
       Optional<String> groupStatus) {}
 
   record GroupInfo(
@@ -36,6 +38,9 @@ record GroupRoutes(GroupAdministration groups) {
   private Response update(MinioCall call) throws InterruptedException {
     Manager manager = call.manager();
     Membership asked = call.message(Membership.class);
+    if (asked.remove.orElse(asked.isRemove) != asked.isRemove) {
+      throw ApiException.badRequest("The field remove must be equal to isRemove, or be left out.");
+    }
     Set<String> logins = asked.members.stream().map(manager::login).collect(Collectors.toSet());
     if (!asked.isRemove) {
       // As at MinIO, "enabled" leaves a disabled group as it is.
