@@ -1,12 +1,16 @@
 package org.martlet.common.http.client;
 
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.MultimapBuilder;
 import io.netty.channel.ChannelHandlerContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -16,32 +20,54 @@ import org.martlet.common.http.link.LinkEnd;
 import org.martlet.common.http.wire.BadMessage;
 import org.martlet.common.http.wire.Deadline;
 
-/// The client's end of a link. What the link cannot carry now goes as HTTP, so nothing waits here.
+/// The client's end of a link. What the link cannot carry now goes as HTTP, up to [#MAX_DIVERTED]
+/// requests at a time. Further ones wait: a connection and a handshake for each of them would make
+/// an overloaded server slower still.
 ///
 /// - Bounds: [#WINDOW] of unanswered requests for each device, also of those that were given up.
-/// - A link that has been silent for [#SILENCE] gets no further requests. After a cut in the
-///   network, TCP may wait for minutes before it tries again; a new connection works at once.
+///   Beyond [#MAX_WAITING], requests go to the pool of connections, which has its own bounds.
+/// - HTTP is preferred to a link that has been silent for [#SILENCE]. After a cut in the network,
+///   TCP may wait for minutes before it tries again; a new connection works at once.
 /// - Threads: its event loop, except for [#submit] and [#closeSoon].
 final class ClientLink extends LinkEnd {
   /// Bytes of bodies, and [#REQUEST_BYTES] for each request.
   private static final int WINDOW = 1 << 20;
 
   private static final int REQUEST_BYTES = 8 << 10;
+
+  /// As many as the pool keeps open while they are idle.
+  private static final int MAX_DIVERTED = HttpClientConfig.DEFAULT.maxIdlePerEndpoint();
+
+  private static final int MAX_WAITING = 2048;
   private static final Duration SILENCE = Duration.ofMillis(500);
   private static final Duration TICK = Duration.ofMillis(100);
 
   /// The connection leads to the wrong server.
   private static final int MISDIRECTED = 421;
 
-  private record Sent(LinkCall call, String lane, long weight, long at) {}
+  /// @param at when it was submitted, from which its timeout counts
+  private record Pending(LinkCall call, String lane, long weight, long at) {
+    boolean isOverdue(long now) {
+      return now - at >= call.patienceNanos();
+    }
+  }
 
   private final LinkPlace place;
   private final byte[] proof;
   private final Duration idle;
-  private final Map<Integer, Sent> sent = new LinkedHashMap<>();
+  private final Map<Integer, Pending> sent = new LinkedHashMap<>();
   private final Map<String, Long> windows = new HashMap<>();
+
+  /// By device, in the order of arrival. The window of such a device is full, so the timer runs.
+  private final ListMultimap<String, Pending> waiting =
+      MultimapBuilder.hashKeys().linkedListValues().build();
+
+  /// Their windows may stay full for as long as a disk hangs.
+  private final Set<String> overdueLanes = new HashSet<>();
+
   private @Nullable Deadline timer;
   private int lastId;
+  private int diverted;
   private boolean isAdmitted;
   private boolean isRetired;
   private boolean isTicking;
@@ -80,28 +106,73 @@ final class ClientLink extends LinkEnd {
   }
 
   private void begin(LinkCall call) {
-    long now = now();
-    Sent one = new Sent(call, call.lane(), REQUEST_BYTES + call.bodyBytes(), now);
-    boolean isSilent = isAwaiting && now - awaitsSince > SILENCE.toNanos();
-    if (isRetired
-        || isSilent
-        || call.isOver()
-        || !channel().isActive()
-        || windows.getOrDefault(one.lane(), 0L) + one.weight() > WINDOW) {
+    if (isRetired || !channel().isActive() || waiting.size() == MAX_WAITING) {
       call.useHttp();
       return;
     }
+    Pending one = new Pending(call, call.lane(), REQUEST_BYTES + call.bodyBytes(), now());
+    if (waiting.containsKey(one.lane()) || !dispatch(one)) {
+      waiting.put(one.lane(), one);
+    }
+  }
+
+  /// @return false if it has to wait
+  @SuppressWarnings("FutureReturnValueIgnored") // the caller has the response
+  private boolean dispatch(Pending one) {
+    LinkCall call = one.call();
+    boolean fits = windows.getOrDefault(one.lane(), 0L) + one.weight() <= WINDOW;
+    boolean isSilent = isAwaiting && now() - awaitsSince > SILENCE.toNanos();
+    // A window of requests without bodies keeps a device busy. One of bodies has too few for that.
+    boolean prefersHttp =
+        isSilent || (!fits && (call.bodyBytes() > 0 || overdueLanes.contains(one.lane())));
+    if (call.isOver()) {
+      call.discard();
+    } else if (prefersHttp && diverted < MAX_DIVERTED) {
+      diverted++;
+      call.response().whenComplete((response, failure) -> onLoop(this::diversionEnded));
+      call.useHttp();
+    } else if (fits) {
+      ask(one);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void diversionEnded() {
+    diverted--;
+    dispatchWaiting();
+  }
+
+  private void dispatchWaiting() {
+    if (!waiting.isEmpty()) {
+      List.copyOf(waiting.keySet()).forEach(this::dispatchWaiting);
+    }
+  }
+
+  private void dispatchWaiting(String lane) {
+    while (waiting.containsKey(lane)) {
+      // Out of the queue first: sending can close the link, which empties the queue.
+      Pending first = waiting.get(lane).removeFirst();
+      if (!dispatch(first)) {
+        waiting.get(lane).addFirst(first);
+        return;
+      }
+    }
+  }
+
+  private void ask(Pending one) {
     do {
       lastId++;
     } while (sent.putIfAbsent(lastId, one) != null);
     windows.merge(one.lane(), one.weight(), Long::sum);
-    awaitsSince = isAwaiting ? awaitsSince : now;
+    awaitsSince = isAwaiting ? awaitsSince : now();
     isAwaiting = true;
     if (!isTicking && timer != null) {
       isTicking = true;
       timer.in(TICK);
     }
-    send(call.ask(lastId));
+    send(one.call().ask(lastId));
   }
 
   @Override
@@ -130,6 +201,7 @@ final class ClientLink extends LinkEnd {
     } else {
       throw new BadMessage("a frame that is out of place");
     }
+    dispatchWaiting();
     if (isRetired && sent.isEmpty()) {
       close();
     }
@@ -145,7 +217,7 @@ final class ClientLink extends LinkEnd {
   }
 
   private LinkCall take(int id) throws BadMessage {
-    Sent one = sent.remove(id);
+    Pending one = sent.remove(id);
     if (one == null) {
       throw new BadMessage("an answer to no request");
     }
@@ -157,14 +229,23 @@ final class ClientLink extends LinkEnd {
   /// Ends the requests that are overdue; after the idle time, the link.
   private void tick() {
     long now = now();
-    for (Sent one : List.copyOf(sent.values())) {
-      if (now - one.at() >= one.call().patienceNanos()) {
+    overdueLanes.clear();
+    for (Pending one : List.copyOf(sent.values())) {
+      if (one.isOverdue(now)) {
+        overdueLanes.add(one.lane());
         if (heardAt - one.at() <= 0) {
           retire();
         }
         one.call().timeOut();
       }
     }
+    for (Pending one : List.copyOf(waiting.values())) {
+      if (one.isOverdue(now) && waiting.remove(one.lane(), one)) {
+        one.call().timeOut();
+        one.call().discard();
+      }
+    }
+    dispatchWaiting();
     boolean isInUse = sent.values().stream().anyMatch(one -> !one.call().isOver());
     if (!isInUse && (isRetired || !isTicking || now - heardAt > idle.toNanos())) {
       close();
@@ -178,6 +259,9 @@ final class ClientLink extends LinkEnd {
   private void retire() {
     isRetired = true;
     place.lost(this);
+    List<Pending> left = List.copyOf(waiting.values());
+    waiting.clear();
+    left.forEach(one -> one.call().useHttp());
   }
 
   @Override
@@ -187,7 +271,7 @@ final class ClientLink extends LinkEnd {
     if (timer != null) {
       timer.cancel();
     }
-    List<Sent> open = new ArrayList<>(sent.values());
+    List<Pending> open = new ArrayList<>(sent.values());
     sent.clear();
     open.forEach(one -> one.call().useHttp());
   }

@@ -84,7 +84,12 @@ final class LinkCall implements HttpClient.Call {
     response.completeExceptionally(new HttpFault(HttpFault.Kind.TIMEOUT, to + what));
   }
 
-  /// One of two last steps.
+  /// One of three last steps, for a call that is over.
+  void discard() {
+    request.body().close();
+  }
+
+  /// One of three last steps.
   void answered(Response answer) {
     request.body().close();
     if (!response.complete(answer)) {
@@ -92,11 +97,11 @@ final class LinkCall implements HttpClient.Call {
     }
   }
 
-  /// One of two last steps.
+  /// One of three last steps.
   @SuppressWarnings("FutureReturnValueIgnored") // the failure is passed on
   void useHttp() {
     if (isOver()) {
-      request.body().close();
+      discard();
       return;
     }
     key.sign(to, request);

@@ -44,6 +44,9 @@ class LinkIT {
   private static final byte[] SECRET = "the secret of a cluster".getBytes(UTF_8);
   private static final byte[] OTHER = "the secret of another one".getBytes(UTF_8);
 
+  /// So many requests with a short body fit into the window of a device.
+  private static final int WINDOW = 127;
+
   private final ClusterSecret serverSecret = new ClusterSecret(SECRET);
   private final BackendSignature serverKey =
       BackendSignature.with(serverSecret, InstantSource.system());
@@ -77,6 +80,9 @@ class LinkIT {
       serverKey.check(asked);
     } catch (Refused e) {
       return CompletableFuture.completedFuture(Response.empty(401));
+    }
+    if (request.target().equals("/hung/refused")) {
+      return CompletableFuture.completedFuture(Response.empty(507));
     }
     CompletableFuture<?> turn = CompletableFuture.completedFuture(null);
     if (request.target().startsWith("/hung/")) {
@@ -112,6 +118,10 @@ class LinkIT {
 
   private HttpClient.Call call(String target, String... headers) {
     return call(target, new byte[0], Loopback.PATIENT, headers);
+  }
+
+  private HttpClient.Call callWithBody(String target) {
+    return call(target, new byte[1], Loopback.PATIENT);
   }
 
   private static String way(HttpClient.Call call) throws Exception {
@@ -196,6 +206,75 @@ class LinkIT {
     for (HttpClient.Call call : waiting) {
       assertThat(way(call)).isIn("link", "http");
     }
+  }
+
+  @Test
+  void aBurstWaitsForTheLinkInsteadOfOpeningAConnectionForEachRequest() throws Exception {
+    awaitLink();
+    List<HttpClient.Call> burst = new ArrayList<>();
+    for (int i = 0; i < 600; i++) {
+      burst.add(callWithBody("/hung/o" + i));
+    }
+    assertThat(way(call("/d/o"))).isEqualTo("link");
+    await("a full window", () -> hungOnLink.get() == WINDOW && hungAsHttp.get() >= 64);
+    assertThat(both.client().connections()).isLessThan(70);
+
+    unhung.complete(null);
+    for (HttpClient.Call call : burst) {
+      assertThat(way(call)).isIn("link", "http");
+    }
+    assertThat(hungOnLink.get() + hungAsHttp.get()).isEqualTo(600);
+  }
+
+  @Test
+  void aRequestThatEndsWhileItWaitsIsNeverSent() throws Exception {
+    awaitLink();
+    List<HttpClient.Call> ahead = new ArrayList<>();
+    for (int i = 0; i < WINDOW + 64; i++) {
+      ahead.add(callWithBody("/hung/o"));
+    }
+    HttpClient.Call givenUp = call("/hung/given-up");
+    Duration shortly = Duration.ofMillis(50);
+    HttpClient.Call hasty =
+        call("/hung/hasty", new byte[1], new Timeouts(Duration.ofSeconds(20), shortly, shortly));
+    ahead.add(call("/hung/last"));
+    assertThat(faultOf(hasty.response()).kind()).isEqualTo(HttpFault.Kind.TIMEOUT);
+    givenUp.abort();
+
+    unhung.complete(null);
+    for (HttpClient.Call call : ahead) {
+      assertThat(way(call)).isIn("link", "http");
+    }
+    assertThat(hungOnLink.get() + hungAsHttp.get()).isEqualTo(ahead.size());
+  }
+
+  /// Its server can then say at once that it hangs.
+  @Test
+  void aDeviceWhoseWindowIsFullOfOverdueRequestsIsAskedAsHttp() throws Exception {
+    awaitLink();
+    HttpClient.Call slow = call("/slow/o");
+    Duration soon = Duration.ofSeconds(1);
+    List<HttpClient.Call> stuck = new ArrayList<>();
+    for (int i = 0; i <= WINDOW; i++) {
+      stuck.add(call("/hung/o", new byte[0], new Timeouts(soon, soon, soon)));
+    }
+    await("all have arrived", () -> hungOnLink.get() + hungAsHttp.get() == stuck.size());
+    slowAnswer.complete(null);
+    assertThat(way(slow)).isIn("link", "http");
+    assertThat(faultOf(stuck.getLast().response()).kind()).isEqualTo(HttpFault.Kind.TIMEOUT);
+
+    assertThat(way(call("/hung/refused"))).isEqualTo("status 507");
+  }
+
+  @Test
+  void requestsThatWaitForALinkGoAsHttpWhenItEnds() throws Exception {
+    awaitLink();
+    List<HttpClient.Call> burst = new ArrayList<>();
+    for (int i = 0; i < 220; i++) {
+      burst.add(call("/hung/o"));
+    }
+    assertThat(way(call("/moved/o"))).isEqualTo("http");
+    await("all have arrived", () -> hungOnLink.get() + hungAsHttp.get() == burst.size());
   }
 
   @Test
