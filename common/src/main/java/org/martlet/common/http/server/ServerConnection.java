@@ -54,6 +54,7 @@ final class ServerConnection extends Connection implements ServerState.Guest {
   private @Nullable Deadline output;
   private boolean arrived;
   private boolean admitted;
+  private boolean isKeptRefused;
   private boolean secure;
   private boolean misdirected;
   private boolean processing;
@@ -133,8 +134,10 @@ final class ServerConnection extends Connection implements ServerState.Guest {
     }
     if (!admitted) {
       server.meters().refused(503);
-      writeRefusal(503, "There are too many connections.", false);
-      startClosing(true);
+      writeRefusal(503, "There are too many connections.", true);
+      // To close it with unread input would reset it, and the client might never see the 503.
+      isKeptRefused = server.keepsRefused();
+      startClosing(!isKeptRefused);
       return;
     }
     inputDeadline().in(config().timeouts().idle());
@@ -219,6 +222,8 @@ final class ServerConnection extends Connection implements ServerState.Guest {
       }
       if (admitted) {
         server.left(this);
+      } else if (isKeptRefused) {
+        server.refusedLeft();
       }
     }
   }

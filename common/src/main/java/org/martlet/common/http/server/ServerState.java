@@ -27,6 +27,7 @@ public final class ServerState {
   private final DiscardBudget discards;
   private final Set<Guest> guests = ConcurrentHashMap.newKeySet();
   private final AtomicInteger count = new AtomicInteger();
+  private final AtomicInteger refused = new AtomicInteger();
   private final AtomicInteger requests = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition emptied = lock.newCondition();
@@ -139,6 +140,20 @@ public final class ServerState {
       guest.drain();
     }
     return true;
+  }
+
+  /// Whether a connection that was not admitted may stay until its client has sent the request. If
+  /// so, [#refusedLeft] must follow. They are bounded, because each takes a file descriptor.
+  boolean keepsRefused() {
+    if (refused.incrementAndGet() > Math.ceilDiv(config.maxConnections(), 4)) {
+      refusedLeft();
+      return false;
+    }
+    return true;
+  }
+
+  void refusedLeft() {
+    refused.decrementAndGet();
   }
 
   void left(Guest guest) {

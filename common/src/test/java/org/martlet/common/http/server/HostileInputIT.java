@@ -315,4 +315,21 @@ class HostileInputIT {
       assertThat(second.readHead()).startsWith("HTTP/1.1 204 ");
     }
   }
+
+  /// SDKs read the response only after they have sent the request. A reset would hide the 503.
+  @Test
+  void oneConnectionTooManyMaySendItsRequestBeforeItReadsTheRefusal() throws Exception {
+    try (Loopback own =
+            Loopback.serving(
+                request -> new CompletableFuture<>(), config -> config.withMaxConnections(1));
+        RawClient first = own.raw()) {
+      first.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+      Loopback.await("the first request", () -> own.server().activeRequests() == 1);
+      try (RawClient refused = own.raw()) {
+        refused.send("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 8000000\r\n\r\n");
+        refused.send("a".repeat(8_000_000));
+        assertThat(refused.readToEnd()).startsWith("HTTP/1.1 503 ").contains("Retry-After: 1");
+      }
+    }
+  }
 }
