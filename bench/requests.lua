@@ -12,6 +12,8 @@
 --   PART               the parts of the upload of PREFIX whose id is in $UPLOAD_ID
 --   RANGE              a GET of one of the first NAMES ranges of PREFIX
 --   SSE-PUT, SSE-GET   with a key of the client, which needs HTTPS
+--
+-- With $COUNT_FAILURES, it reads the responses, and prints the failed ones by status and code.
 local ffi = require("ffi")
 ffi.cdef [[
   const void *EVP_sha256(void);
@@ -90,11 +92,21 @@ end
 
 local methods = { CHUNKS = "PUT", TRAILER = "PUT", PART = "PUT", ["SSE-PUT"] = "PUT", ["SSE-GET"] = "GET", RANGE = "GET", LIST = "GET" }
 
-local threads = 0
+local threads = {}
 
 function setup(thread)
-  threads = threads + 1
-  thread:set("number", threads)
+  threads[#threads + 1] = thread
+  thread:set("number", #threads)
+end
+
+failures = {}
+
+if os.getenv("COUNT_FAILURES") then
+  function response(status, _, body)
+    if status < 300 then return end
+    local kind = status .. " " .. (body:match("<Code>(.-)</Code>") or "without a code")
+    failures[kind] = (failures[kind] or 0) + 1
+  end
 end
 
 local next_request
@@ -137,6 +149,11 @@ end
 
 function done(_, latency)
   print(("p99 in ms: %.1f"):format(latency:percentile(99) / 1000))
+  local all = {}
+  for _, thread in ipairs(threads) do
+    for kind, count in pairs(thread:get("failures")) do all[kind] = (all[kind] or 0) + count end
+  end
+  for kind, count in pairs(all) do print(("failed: %d times %s"):format(count, kind)) end
 end
 
 function request()
