@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,6 +58,7 @@ class BusyServerIT {
   private final int port = FreePorts.findRow(8);
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicInteger rounds = new AtomicInteger();
+  private final Map<String, String> variables = new HashMap<>(MartletProcess.NO_RESERVE);
   private volatile boolean isOver;
 
   BusyServerIT() throws IOException {
@@ -64,7 +66,6 @@ class BusyServerIT {
   }
 
   private MartletProcess serve(String... more) {
-    Map<String, String> variables = new HashMap<>(MartletProcess.NO_RESERVE);
     variables.put("MARTLET_ACCESS_KEY", "app");
     variables.put("MARTLET_SECRET_KEY", SECRET);
     variables.put("MARTLET_BUCKETS", "photos");
@@ -92,9 +93,7 @@ class BusyServerIT {
 
   @Test
   void aStallOfItsDiskOrItsProcessFailsNothing() throws Exception {
-    assumeTrue(Ext4Image.missing().isEmpty(), () -> Ext4Image.missing().orElseThrow());
-    try (Ext4Image disk =
-            Ext4Image.create(work.resolve("image"), work.resolve("d"), 2L << 30, "rw");
+    try (Ext4Image disk = disk("disk");
         MartletProcess server = serve(disk.mountPoint().resolve("data").toString());
         S3Client s3 = client();
         ExecutorService clients = Executors.newCachedThreadPool()) {
@@ -121,6 +120,68 @@ class BusyServerIT {
       clients.close();
       assertThat(failures).as(complaints(server)).isEmpty();
     }
+  }
+
+  /// The third replica does not count, as while its disk is being filled. The stalled one lacks the
+  /// new rows, so a listing must first bring them there.
+  @Test
+  void aListingWaitsForTheStalledDiskThatItBringsRowsTo() throws Exception {
+    try (Ext4Image stalled = disk("second");
+        Ext4Image hung = disk("third");
+        MartletProcess server =
+            serve(
+                work.resolve("d1").toString(),
+                stalled.mountPoint().resolve("d2").toString(),
+                hung.mountPoint().resolve("d3").toString());
+        S3Client s3 = client()) {
+      hung.freeze();
+      try {
+        Waiting.await(
+            "the third listing is given up",
+            () -> {
+              roundTrip(s3, "before", new byte[4096]);
+              s3.listObjectsV2(it -> it.bucket("photos"));
+              return server.output().contains(":" + (port + 3) + "/d3 fails too often");
+            });
+        uploadAndListDuring(stalled, Duration.ofSeconds(7), server);
+      } finally {
+        hung.thaw();
+      }
+    }
+  }
+
+  @Test
+  void theQueuesFollowALongerNodeTimeout() throws Exception {
+    variables.put("MARTLET_PROXY_SERVER__BACKEND__NODE_TIMEOUT", "30 s");
+    try (Ext4Image disk = disk("disk");
+        MartletProcess server = serve(disk.mountPoint().resolve("data").toString())) {
+      uploadAndListDuring(disk, Duration.ofSeconds(14), server);
+    }
+  }
+
+  private void uploadAndListDuring(Ext4Image disk, Duration stall, MartletProcess server) {
+    Map<String, Future<?>> requests = new TreeMap<>();
+    try (S3Client s3 = client();
+        ExecutorService clients = Executors.newCachedThreadPool()) {
+      roundTrip(s3, "before", new byte[4096]);
+      s3.listObjectsV2(it -> it.bucket("photos"));
+      disk.freeze();
+      for (int i = 0; i < 8; i++) {
+        String name = "name-" + i;
+        requests.put("upload " + i, clients.submit(() -> roundTrip(s3, name, new byte[4096])));
+        Waiting.pause(stall.dividedBy(8));
+        requests.put(
+            "listing " + i, clients.submit(() -> s3.listObjectsV2(it -> it.bucket("photos"))));
+      }
+      disk.thaw();
+    }
+    requests.values().removeIf(request -> request.state() == Future.State.SUCCESS);
+    assertThat(requests.keySet()).as(complaints(server)).isEmpty();
+  }
+
+  private Ext4Image disk(String name) throws IOException {
+    assumeTrue(Ext4Image.missing().isEmpty(), () -> Ext4Image.missing().orElseThrow());
+    return Ext4Image.create(work.resolve(name + ".img"), work.resolve(name), 2L << 30, "rw");
   }
 
   private static String complaints(MartletProcess server) {

@@ -116,7 +116,7 @@ public record BackendConfig(
   public static BackendConfig defaults() {
     return new BackendConfig(
         Duration.ofSeconds(1),
-        RequestDeadline.OF_DEVICE,
+        RequestDeadline.USUAL.ofDevice(),
         Duration.ofMillis(500),
         10,
         Duration.ofSeconds(60),

@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param connect for making a connection
 /// @param response from the last sent byte (or the head, if the client waits for 100) to the head
-///     of the answer; and for a TLS handshake
+///     of the answer; also for a TLS handshake, and for a connection to become free
 /// @param idle between two pieces of a body, in either direction
 public record Timeouts(Duration connect, Duration response, Duration idle) {
   public Timeouts {

@@ -12,7 +12,8 @@ import org.martlet.common.runtime.RequestDeadline;
 public record ListingStoreConfig(
     int queueRows, int groupRows, Duration busyAfter, Duration hungAfter) {
   public static final ListingStoreConfig DEFAULT =
-      new ListingStoreConfig(50_000, 4_000, RequestDeadline.IN_QUEUE, RequestDeadline.OF_DEVICE);
+      new ListingStoreConfig(
+          50_000, 4_000, RequestDeadline.USUAL.inQueue(), RequestDeadline.USUAL.ofDevice());
 
   public ListingStoreConfig {
     if (queueRows < 1 || groupRows < 1) {

@@ -7,6 +7,7 @@ import org.martlet.common.device.ServedDevices;
 import org.martlet.common.http.MessageLimits;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.server.ServerTimeouts;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.containerserver.listing.ListingStoreConfig;
 import org.martlet.containerserver.listing.row.MetadataLimits;
@@ -71,14 +72,19 @@ public record ContainerServerConfig(
 
   /// Reads the whole file.
   public static ContainerServerConfig read(ConfigTable root) {
+    return read(root, RequestDeadline.USUAL);
+  }
+
+  /// @param deadline for the queues whose waits the file does not set
+  public static ContainerServerConfig read(ConfigTable root, RequestDeadline deadline) {
     Listeners listeners = root.table("server", Listeners::read);
     return new ContainerServerConfig(
         listeners.containers(),
         listeners.accounts(),
         root.table("tls", ServerTlsConfig::read),
         root.table("devices", ServedDevices::read),
-        root.table("requests", RequestLimits::read),
-        root.table("store", ContainerServerConfig::store),
+        root.table("requests", table -> RequestLimits.read(table, deadline)),
+        root.table("store", table -> store(table, deadline)),
         root.table("metadata", ContainerServerConfig::metadata),
         root.table("reports", AccountReporterConfig::read),
         root.table("bucket_metrics", BucketMetricsConfig::read));
@@ -100,13 +106,13 @@ public record ContainerServerConfig(
         BucketMetricsConfig.DEFAULT);
   }
 
-  private static ListingStoreConfig store(ConfigTable table) {
+  private static ListingStoreConfig store(ConfigTable table, RequestDeadline deadline) {
     ListingStoreConfig defaults = ListingStoreConfig.DEFAULT;
     return new ListingStoreConfig(
         table.integer("queue_rows", defaults.queueRows(), 1, 10_000_000),
         table.integer("group_rows", defaults.groupRows(), 1, 1_000_000),
-        table.duration("busy_after", defaults.busyAfter()),
-        table.duration("hung_after", defaults.hungAfter()));
+        table.duration("busy_after", deadline.inQueue()),
+        table.duration("hung_after", deadline.ofDevice()));
   }
 
   private static MetadataLimits metadata(ConfigTable table) {

@@ -30,7 +30,7 @@ public record RequestLimits(
       new RequestLimits(
           4,
           1_024,
-          RequestDeadline.IN_QUEUE,
+          RequestDeadline.USUAL.inQueue(),
           ByteSize.ofMiB(64),
           ByteSize.ofMiB(64),
           10_000,
@@ -60,11 +60,11 @@ public record RequestLimits(
     return (int) Math.max(UpdateBatch.MAX_BYTES, batches.bytes() / 4);
   }
 
-  static RequestLimits read(ConfigTable table) {
+  static RequestLimits read(ConfigTable table, RequestDeadline deadline) {
     return new RequestLimits(
         table.integer("threads_per_device", DEFAULT.threads, 1, 256),
         table.integer("queue", DEFAULT.queue, 1, 1_000_000),
-        table.duration("queue_wait", DEFAULT.queueWait),
+        table.duration("queue_wait", deadline.inQueue()),
         table.size("batch_memory", DEFAULT.batches),
         table.size("listing_memory", DEFAULT.listings),
         table.integer("listing_limit", DEFAULT.listing, 1, 100_000),

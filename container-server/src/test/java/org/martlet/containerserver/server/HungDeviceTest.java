@@ -205,7 +205,7 @@ class HungDeviceTest {
                 });
     assertThat(databases.awaitHang()).isTrue();
     CompletableFuture<?> waiting = put(first);
-    clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
+    clock.advance(RequestDeadline.USUAL.inQueue().plusMillis(1));
     assertThatThrownBy(() -> waiting.get(20, TimeUnit.SECONDS))
         .hasMessageContaining("waited too long");
     assertThat(hanging).isNotDone();

@@ -30,19 +30,10 @@ final class MachineSettings {
           Map.entry("OBJECT_SERVER__OUTBOX__BYPASS", "2 s"),
           Map.entry("CONTAINER_SERVER__REPORTS__INTERVAL", "1 s"));
 
-  /// All machines share the processors of one, which must not look like a further fault.
-  private static final Map<String, String> PATIENT =
-      Map.of(
-          "PROXY_SERVER__BACKEND__CONN_TIMEOUT", "5 s",
-          "OBJECT_SERVER__REQUESTS__QUEUE_WAIT", "10 s",
-          "CONTAINER_SERVER__REQUESTS__QUEUE_WAIT", "10 s",
-          "CONTAINER_SERVER__STORE__BUSY_AFTER", "10 s");
-
   private MachineSettings() {}
 
   static Map<String, String> of(ChaosOptions options) {
     Map<String, String> keys = new HashMap<>(HURRIED);
-    keys.putAll(PATIENT);
     BiConsumer<String, Integer> stretch =
         (key, millis) -> keys.put(key, options.stretched(millis).toMillis() + " ms");
     stretch.accept("PROXY_SERVER__BACKEND__NODE_TIMEOUT", 10_000);

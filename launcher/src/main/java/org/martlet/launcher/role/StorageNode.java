@@ -11,6 +11,7 @@ import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.ownrows.OwnListings;
 import org.martlet.common.ownrows.OwnLogs;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.containerserver.server.ContainerServerConfig;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
@@ -83,25 +84,29 @@ public final class StorageNode {
   /// Like [#start], in a process whose proxy finds out when a move has ended.
   public static void startBesideProxy(
       Path directory, Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
-    startAll(
-        directory, Optional.of(directory.resolve("proxy-server.toml")), cluster, runtime, running);
+    ProxyServerConfig proxy = proxyConfig(directory.resolve("proxy-server.toml"));
+    startAll(directory, Optional.of(proxy), cluster, runtime, running);
     cluster.keepProgress(runtime.timer());
   }
 
   private static BackgroundService startAll(
       Path directory,
-      Optional<Path> proxyFile,
+      Optional<ProxyServerConfig> proxy,
       Cluster cluster,
       SharedRuntime runtime,
       Running running)
       throws IOException {
+    RequestDeadline deadline =
+        proxy
+            .map(config -> RequestDeadline.of(config.backend().nodeTimeout()))
+            .orElse(RequestDeadline.USUAL);
     ObjectServerConfig objectFile =
         runtime
             .configuration()
             .read(
                 ConfigRole.OBJECT_SERVER,
                 directory.resolve("object-server.toml"),
-                ObjectServerConfig::read)
+                root -> ObjectServerConfig.read(root, deadline))
             .config();
     ContainerServerConfig listingFile =
         runtime
@@ -109,7 +114,7 @@ public final class StorageNode {
             .read(
                 ConfigRole.CONTAINER_SERVER,
                 directory.resolve("container-server.toml"),
-                ContainerServerConfig::read)
+                root -> ContainerServerConfig.read(root, deadline))
             .config();
     LiveFiles.LiveFile<BackgroundConfig> background = background(directory, runtime);
     StorageNode node = new StorageNode(directory, cluster, runtime, running);
@@ -126,7 +131,7 @@ public final class StorageNode {
     running.add("listing rebuilder", listings.rebuilder(background.config(), cluster, runtime));
     return node.begin(
         background,
-        proxyFile,
+        proxy,
         new BackgroundService.Services(
             objects.local(), listings.localContainers(), listings.localAccounts()));
   }
@@ -196,16 +201,16 @@ public final class StorageNode {
     return running.addStorage("container-server", service, service.ports());
   }
 
-  /// @param proxyFile of a proxy in this process
+  /// @param proxy in this process
   private BackgroundService begin(
       LiveFiles.LiveFile<BackgroundConfig> file,
-      Optional<Path> proxyFile,
+      Optional<ProxyServerConfig> proxy,
       BackgroundService.Services services) {
     Optional<EncryptionConfig> encryption =
         file.config()
             .encryptionFrom()
-            .or(() -> proxyFile)
-            .map(path -> ServerFiles.read(ConfigRole.PROXY_SERVER, path, ProxyServerConfig::read))
+            .map(StorageNode::proxyConfig)
+            .or(() -> proxy)
             .flatMap(ProxyServerConfig::encryption);
     if (encryption.isEmpty() && file.config().encryptionFrom().isPresent()) {
       throw new UserMistake(
@@ -221,5 +226,9 @@ public final class StorageNode {
     page.began(background);
     runtime.rings().reportedBy(background);
     return background;
+  }
+
+  private static ProxyServerConfig proxyConfig(Path file) {
+    return ServerFiles.read(ConfigRole.PROXY_SERVER, file, ProxyServerConfig::read);
   }
 }

@@ -15,6 +15,7 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.objectserver.outbox.AnswerWait;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -194,11 +195,16 @@ public record ObjectServerConfig(
 
   /// Reads the whole file.
   public static ObjectServerConfig read(ConfigTable root) {
+    return read(root, RequestDeadline.USUAL);
+  }
+
+  /// @param deadline for the queues whose waits the file does not set
+  public static ObjectServerConfig read(ConfigTable root, RequestDeadline deadline) {
     return new ObjectServerConfig(
         root.table("server", ObjectServerConfig::http),
         root.table("tls", ServerTlsConfig::read),
         root.table("devices", ServedDevices::read),
-        root.table("requests", ObjectServerConfig::requests),
+        root.table("requests", table -> requests(table, deadline)),
         root.table("memory", Memory::read),
         root.table("store", Store::read),
         root.table("outbox", ObjectServerConfig::outbox));
@@ -221,12 +227,12 @@ public record ObjectServerConfig(
         false);
   }
 
-  private static RequestLimits requests(ConfigTable table) {
+  private static RequestLimits requests(ConfigTable table, RequestDeadline deadline) {
     RequestLimits defaults = RequestLimits.DEFAULT;
     return new RequestLimits(
         table.integer("threads_per_device", defaults.threads(), 1, 256),
         table.integer("queue", defaults.queue(), 1, 1_000_000),
-        table.duration("queue_wait", defaults.queueWait()),
+        table.duration("queue_wait", deadline.inQueue()),
         table.size("read_chunk", defaults.readChunk()));
   }
 

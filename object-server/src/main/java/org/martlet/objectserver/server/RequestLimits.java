@@ -15,7 +15,7 @@ public record RequestLimits(int threads, int queue, Duration queueWait, ByteSize
   private static final long MAX_READ = ByteSize.ofMiB(8).bytes();
 
   public static final RequestLimits DEFAULT =
-      new RequestLimits(4, 1024, RequestDeadline.IN_QUEUE, ByteSize.ofKiB(512));
+      new RequestLimits(4, 1024, RequestDeadline.USUAL.inQueue(), ByteSize.ofKiB(512));
 
   public RequestLimits {
     if (threads < 1 || queue < 1 || !queueWait.isPositive()) {

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store;
 
+import com.google.common.collect.Comparators;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.martlet.common.disk.DiskKind;
@@ -111,7 +112,10 @@ public record DeviceStoreConfig(
       int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit, int mirrorEntries) {
     public static final QueueLimits DEFAULT =
         new QueueLimits(
-            4096, ByteSize.ofMiB(96), RequestDeadline.IN_QUEUE, RequestDeadline.OF_DEVICE);
+            4096,
+            ByteSize.ofMiB(96),
+            RequestDeadline.USUAL.inQueue(),
+            RequestDeadline.USUAL.ofDevice());
 
     public QueueLimits(int mutations, ByteSize bytes, Duration queueWait, Duration syncLimit) {
       this(mutations, bytes, queueWait, syncLimit, 1_000_000);
@@ -121,8 +125,10 @@ public record DeviceStoreConfig(
       return new QueueLimits(mutations, bytes, queueWait, syncLimit, most);
     }
 
+    /// A device does not count as hung while requests may still wait for it.
     private QueueLimits waiting(Duration longest) {
-      return new QueueLimits(mutations, bytes, longest, syncLimit, mirrorEntries);
+      Duration hung = Comparators.max(syncLimit, RequestDeadline.afterQueue(longest).ofDevice());
+      return new QueueLimits(mutations, bytes, longest, hung, mirrorEntries);
     }
   }
 

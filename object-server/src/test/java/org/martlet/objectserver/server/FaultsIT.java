@@ -305,7 +305,7 @@ class FaultsIT {
         Waiting.await("every upload in its sync", () -> hang.matches() == threads);
         Future<Answer> further = clients.submit(() -> put("/a/c/x", bytes(ObjectNode.INLINE + 1)));
         Waiting.await("it is queued", () -> hasWaitingWork());
-        node.clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
+        node.clock.advance(RequestDeadline.USUAL.inQueue().plusMillis(1));
         assertThat(further.get(20, TimeUnit.SECONDS).status()).isEqualTo(503);
         assertThat(put("/a/c/small", bytes(10)).status()).isEqualTo(201);
         assertThat(node.send("GET", "/a/c/small").body()).isEqualTo(bytes(10));
@@ -354,7 +354,7 @@ class FaultsIT {
       }
       Waiting.await("eight writes in the queue", () -> node.store().queued() == 8);
       assertThat(node.budget.left()).isEqualTo((8 << 20) - 11 - 8 * 50_000);
-      node.clock.advance(RequestDeadline.IN_QUEUE.plusMillis(1));
+      node.clock.advance(RequestDeadline.USUAL.inQueue().plusMillis(1));
       for (Future<Answer> each : waiting) {
         assertThat(each.get(20, TimeUnit.SECONDS).status()).isEqualTo(503);
       }

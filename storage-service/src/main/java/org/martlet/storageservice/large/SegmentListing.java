@@ -1,6 +1,5 @@
 package org.martlet.storageservice.large;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
+import org.martlet.common.runtime.RequestDeadline;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Payer;
@@ -32,7 +32,6 @@ import tools.jackson.core.JacksonException;
 final class SegmentListing {
   private static final int MAX_BYTES = 4 << 20;
   private static final int MAX_PAGE = 1000;
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final ListingPages pages;
   private final ObjectPath container;
@@ -107,7 +106,7 @@ final class SegmentListing {
       throw Failure.unavailable("listing the segments ended with " + answer.status());
     }
     String tenant = Payer.of(caller, container.account()).tenant();
-    Optional<SharedPlaces.Place> place = parsing.take(tenant, PATIENCE);
+    Optional<SharedPlaces.Place> place = parsing.take(tenant, RequestDeadline.USUAL.inQueue());
     if (place.isEmpty()) {
       answer.discard();
       throw new Failure(Failure.Kind.UNAVAILABLE, "Too many segments are being listed.");

@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -259,8 +260,9 @@ final class EndpointPool {
     }
   }
 
+  /// A connection becomes free with a response, so the call waits as long as for its own.
   private void expire(ClientCall call) {
-    long nanos = call.timeouts().connect().toNanos();
+    long nanos = call.timeouts().response().toNanos();
     Runnable expired =
         () -> {
           if (forget(call)) {
@@ -269,7 +271,9 @@ final class EndpointPool {
                     HttpFault.Kind.EXHAUSTED, "no connection to " + endpoint + " became free"));
           }
         };
-    client.loops().group().schedule(expired, nanos, TimeUnit.NANOSECONDS);
+    Future<?> timer = client.loops().group().schedule(expired, nanos, TimeUnit.NANOSECONDS);
+    // Otherwise the timer keeps the request's body in memory.
+    call.response().whenComplete((response, failure) -> timer.cancel(false));
   }
 
   /// Gives the place of a closed connection to the call that has waited longest.

@@ -472,12 +472,16 @@ class ClientPoolIT {
   }
 
   @Test
-  void aRequestThatWaitsTooLongForAConnectionFails() throws Exception {
+  void aRequestWaitsForAConnectionAsLongAsForItsResponse() throws Exception {
     try (Loopback loopback = limited(request -> new CompletableFuture<>(), 1, 10)) {
       HttpClient.Call busy = loopback.send(get());
+      HttpClient.Call patient =
+          loopback.client().send(loopback.endpoint(), get(), patience(1, 20_000, 20_000));
       HttpClient.Call waits =
-          loopback.client().send(loopback.endpoint(), get(), patience(100, 20_000, 20_000));
+          loopback.client().send(loopback.endpoint(), get(), patience(20_000, 100, 20_000));
       assertThat(faultKind(waits)).isEqualTo(HttpFault.Kind.EXHAUSTED);
+      patient.abort();
+      assertThat(faultKind(patient)).isEqualTo(HttpFault.Kind.ABORTED);
       busy.abort();
       assertThat(faultKind(busy)).isEqualTo(HttpFault.Kind.ABORTED);
     }

@@ -298,7 +298,7 @@ class DeviceFaultTest {
                   Precondition.NONE,
                   DueTargets.NONE));
       writer.close();
-      machine.millis.addAndGet(RequestDeadline.IN_QUEUE.toMillis());
+      machine.millis.addAndGet(RequestDeadline.USUAL.inQueue().toMillis());
       CompletableFuture<MutationOutcome> late = store.submit(Samples.put(3, 100, BODY));
       store.refuseOverdue();
       assertThat(early).isNotDone();
