@@ -192,7 +192,12 @@ class TakingRightsIT {
     ok(root, "mc PUT set-group-status?group=interns&status=disabled");
     ok(root, "martlet POST groups/interns/disable");
     assertThat(lists("locked")).isEqualTo(403);
-    assertThat(List.of(status(member, addUser("friend")), status(member, "martlet POST keys")))
+    assertThat(
+            List.of(
+                status(member, addUser("friend")),
+                status(member, "martlet POST keys"),
+                status(member, "martlet POST keys/locked/disable?force=true"),
+                status(member, "martlet DELETE keys/locked?force=true")))
         .containsOnly(403);
     assertThat(ok(owner, "martlet GET groups/interns")).contains("\"locks_out\":true");
 

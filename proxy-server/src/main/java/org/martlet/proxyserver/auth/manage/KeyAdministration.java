@@ -14,6 +14,7 @@ import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestAudit;
 import org.martlet.storageservice.policy.minio.MinioPolicy;
+import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.rights.Authorizer;
 
 /// The access keys of [Administration]. Users manage their own, and owners those of their account.
@@ -72,7 +73,6 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", "", wanted);
     mustChangeKeysOf(manager, wanted.user());
-    mustBeInGoodStanding(manager);
     AccessKeys.Made made = keys.create(manager.by(), wanted, token);
     audit(manager, "key:Create", made.key().id(), Wanted.like(made.key()));
     return made;
@@ -83,7 +83,6 @@ public final class KeyAdministration {
       throws InterruptedException {
     audit(manager, "key:Create", pair.id(), wanted);
     mustChangeKeysOf(manager, wanted.user());
-    mustBeInGoodStanding(manager);
     return keys.create(manager.by(), wanted, pair);
   }
 
@@ -115,7 +114,6 @@ public final class KeyAdministration {
       throws InterruptedException {
     manager.audit().changes("key:Update", id);
     AccessKey before = controlled(manager, id);
-    mustBeInGoodStanding(manager);
     guard.mayChange(before);
     Wanted next = change.apply(Wanted.like(before));
     guard.mayRestrict(
@@ -131,9 +129,7 @@ public final class KeyAdministration {
       throws InterruptedException {
     manager.audit().changes(disabled ? "key:Disable" : "key:Enable", id);
     controlled(manager, id);
-    if (!disabled) {
-      mustBeInGoodStanding(manager);
-    } else if (!isForced) {
+    if (disabled && !isForced) {
       guard.mayEnd(manager.by(), id);
     }
     AccessKey key = keys.setDisabled(manager.by(), id, disabled);
@@ -174,17 +170,14 @@ public final class KeyAdministration {
     mustNotBeBarred(manager);
   }
 
-  /// Whoever is locked out, or may be under a `Deny` that cannot be read, can still end keys.
-  private void mustBeInGoodStanding(Manager manager) {
-    Optional<String> problem = authorizer.attached(manager.by()).problem();
-    if (problem.isPresent()) {
-      throw new ApiException(403, "You can only end access keys: " + problem.get() + ".");
-    }
-  }
-
   /// A policy from `mc admin` can deny changes of keys, and then does so in every API.
   private void mustNotBeBarred(Manager manager) {
-    if (authorizer.attached(manager.by()).policies().values().stream()
+    Attached attached = authorizer.attached(manager.by());
+    if (attached.problem().isPresent()) {
+      throw new ApiException(
+          403, "You cannot change access keys: " + attached.problem().get() + ".");
+    }
+    if (attached.policies().values().stream()
         .flatMap(policy -> policy.sent().stream())
         .map(Json.MAPPER::readTree)
         .anyMatch(MinioPolicy::deniesAdministration)) {
