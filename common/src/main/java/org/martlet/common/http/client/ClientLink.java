@@ -45,7 +45,7 @@ final class ClientLink extends LinkEnd {
   /// The connection leads to the wrong server.
   private static final int MISDIRECTED = 421;
 
-  /// @param at when it was submitted, from which its timeout counts
+  /// @param at when it was sent, or began to wait: each has the time of a response
   private record Pending(LinkCall call, String lane, long weight, long at) {
     boolean isOverdue(long now) {
       return now - at >= call.patienceNanos();
@@ -106,21 +106,27 @@ final class ClientLink extends LinkEnd {
   }
 
   private void begin(LinkCall call) {
-    if (isRetired || !channel().isActive() || waiting.size() == MAX_WAITING) {
+    if (isRetired || !channel().isActive()) {
       call.useHttp();
       return;
     }
     Pending one = new Pending(call, call.lane(), REQUEST_BYTES + call.bodyBytes(), now());
-    if (waiting.containsKey(one.lane()) || !dispatch(one)) {
+    if (dispatch(one, !waiting.containsKey(one.lane()))) {
+      return;
+    }
+    if (waiting.size() < MAX_WAITING) {
       waiting.put(one.lane(), one);
+    } else {
+      call.useHttp();
     }
   }
 
+  /// @param isNext whether no other request waits before it
   /// @return false if it has to wait
   @SuppressWarnings("FutureReturnValueIgnored") // the caller has the response
-  private boolean dispatch(Pending one) {
+  private boolean dispatch(Pending one, boolean isNext) {
     LinkCall call = one.call();
-    boolean fits = windows.getOrDefault(one.lane(), 0L) + one.weight() <= WINDOW;
+    boolean fits = isNext && windows.getOrDefault(one.lane(), 0L) + one.weight() <= WINDOW;
     boolean isSilent = isAwaiting && now() - awaitsSince > SILENCE.toNanos();
     // A window of requests without bodies keeps a device busy. One of bodies has too few for that.
     boolean prefersHttp =
@@ -132,7 +138,7 @@ final class ClientLink extends LinkEnd {
       call.response().whenComplete((response, failure) -> onLoop(this::diversionEnded));
       call.useHttp();
     } else if (fits) {
-      ask(one);
+      ask(new Pending(call, one.lane(), one.weight(), now()));
     } else {
       return false;
     }
@@ -154,7 +160,7 @@ final class ClientLink extends LinkEnd {
     while (waiting.containsKey(lane)) {
       // Out of the queue first: sending can close the link, which empties the queue.
       Pending first = waiting.get(lane).removeFirst();
-      if (!dispatch(first)) {
+      if (!dispatch(first, true)) {
         waiting.get(lane).addFirst(first);
         return;
       }
@@ -240,8 +246,7 @@ final class ClientLink extends LinkEnd {
       }
     }
     for (Pending one : List.copyOf(waiting.values())) {
-      if (one.isOverdue(now) && waiting.remove(one.lane(), one)) {
-        one.call().timeOut();
+      if ((one.isOverdue(now) || one.call().isOver()) && waiting.remove(one.lane(), one)) {
         one.call().discard();
       }
     }

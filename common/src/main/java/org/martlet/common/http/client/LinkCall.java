@@ -84,9 +84,13 @@ final class LinkCall implements HttpClient.Call {
     response.completeExceptionally(new HttpFault(HttpFault.Kind.TIMEOUT, to + what));
   }
 
-  /// One of three last steps, for a call that is over.
+  /// One of three last steps. If the call is not over yet, it fails, and not by the device's fault.
   void discard() {
     request.body().close();
+    if (!isOver()) {
+      response.completeExceptionally(
+          new HttpFault(HttpFault.Kind.EXHAUSTED, "the link to " + to + " had no room in time"));
+    }
   }
 
   /// One of three last steps.

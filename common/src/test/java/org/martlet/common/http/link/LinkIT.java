@@ -238,7 +238,7 @@ class LinkIT {
     HttpClient.Call hasty =
         call("/hung/hasty", new byte[1], new Timeouts(Duration.ofSeconds(20), shortly, shortly));
     ahead.add(call("/hung/last"));
-    assertThat(faultOf(hasty.response()).kind()).isEqualTo(HttpFault.Kind.TIMEOUT);
+    assertThat(faultOf(hasty.response()).kind()).isEqualTo(HttpFault.Kind.EXHAUSTED);
     givenUp.abort();
 
     unhung.complete(null);
@@ -271,8 +271,10 @@ class LinkIT {
     awaitLink();
     List<HttpClient.Call> burst = new ArrayList<>();
     for (int i = 0; i < 220; i++) {
-      burst.add(call("/hung/o"));
+      burst.add(callWithBody("/hung/o"));
     }
+    // From now on, not even a silent link leaves another request to HTTP.
+    await("all that may go as HTTP", () -> hungAsHttp.get() == 64);
     assertThat(way(call("/moved/o"))).isEqualTo("http");
     await("all have arrived", () -> hungOnLink.get() + hungAsHttp.get() == burst.size());
   }
