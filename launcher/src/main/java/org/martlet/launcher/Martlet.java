@@ -7,6 +7,7 @@ import java.security.Security;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.martlet.cli.bench.BenchCommand;
+import org.martlet.cli.config.ConfigCommand;
 import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.device.DeviceInfoCommand;
 import org.martlet.cli.device.InitDeviceCommand;
@@ -154,7 +155,8 @@ public final class Martlet implements Runnable {
             new ServeCommand(MachineServices.server()),
             new MinioServerCommand(MachineServices.server(), System.getenv()),
             new PlanCommand()),
-        CommandGroup.of("Grow and repair", new ClusterCommands(), new DiskCommands()),
+        CommandGroup.of(
+            "Grow and repair", new ClusterCommands(), new DiskCommands(), new ConfigCommand()),
         CommandGroup.of(
             "Users and buckets",
             new UsersCommand(),

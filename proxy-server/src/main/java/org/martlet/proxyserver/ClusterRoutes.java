@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.cluster.ConfigRequests;
 import org.martlet.proxyserver.cluster.JobRequests;
 import org.martlet.proxyserver.cluster.MachineRequests;
 import org.martlet.proxyserver.cluster.ReceiverRequests;
@@ -26,6 +27,7 @@ final class ClusterRoutes {
             new StatusRequests(cluster).routes(),
             new JobRequests(cluster).routes(),
             new MachineRequests(cluster.changes()).routes(),
+            new ConfigRequests(cluster).routes(),
             new RingRequests(cluster).routes(),
             new ReceiverRequests(services.cluster().eventReceivers(), cluster).routes(),
             new UsageRequests(new UsageService(services), names, cluster).routes(),

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.recon.NodeReport;
+import org.martlet.control.settings.MachineSettings;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.ClusterStatus.Device;
@@ -175,7 +176,8 @@ class OneCauseTest {
             Optional.empty(),
             Map.of(),
             Map.of(),
-            Damage.NONE);
+            Damage.NONE,
+            MachineSettings.NONE);
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

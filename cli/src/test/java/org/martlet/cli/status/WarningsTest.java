@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.control.cluster.HealthConfig;
+import org.martlet.control.settings.MachineSettings;
 import org.martlet.control.status.Clues;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.control.status.Damage;
@@ -153,7 +154,8 @@ final class WarningsTest {
                       Optional.empty(),
                       Map.of(),
                       Map.of(),
-                      Damage.NONE),
+                      Damage.NONE,
+                      MachineSettings.NONE),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

@@ -1,5 +1,7 @@
 package org.martlet.common.config;
 
+import java.util.Optional;
+
 /// A key that was read, with its value.
 ///
 /// @param table the dotted name of its table; empty for the top
@@ -8,8 +10,15 @@ package org.martlet.common.config;
 /// @param kind what happens if nobody sets it
 /// @param isSet whether the file sets it
 /// @param isFree whether it is in a table that may exist any number of times, even zero
+/// @param givenBy the variable that sets it, or [ClusterValues#ORIGIN]
 public record ConfigEntry(
-    String table, String key, String value, Kind kind, boolean isSet, boolean isFree) {
+    String table,
+    String key,
+    String value,
+    Kind kind,
+    boolean isSet,
+    boolean isFree,
+    Optional<String> givenBy) {
   /// What happens if the key is missing.
   public enum Kind {
     /// It has a default.
@@ -21,7 +30,7 @@ public record ConfigEntry(
   }
 
   /// Whether the key has tables, whose keys are entries of their own.
-  boolean isTables() {
+  public boolean isTables() {
     return kind == Kind.OPTIONAL && (value.equals("[]") || value.equals("{}"));
   }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Reads Martlet's configuration files, together with environment variables that override their
-/// values (see [Overrides]). Every command reads them through this class.
+/// values (see [Overrides]), and the [ClusterValues]. Every command reads them through this class.
 public final class ConfigFiles {
   private ConfigFiles() {}
 
@@ -27,7 +27,25 @@ public final class ConfigFiles {
   public static <T> LoadedConfig<T> read(
       ConfigRole role, Path file, SharedKeys shared, Function<ConfigTable, T> reader)
       throws ConfigException {
-    return ConfigReader.read(file, overrides(role).withShared(shared.of(role)), reader);
+    return read(role, file, shared, inForce(file), reader);
+  }
+
+  /// The same with other settings of the cluster than this machine has.
+  ///
+  /// @throws ConfigException with all problems
+  public static <T> LoadedConfig<T> read(
+      ConfigRole role,
+      Path file,
+      SharedKeys shared,
+      Trial settings,
+      Function<ConfigTable, T> reader)
+      throws ConfigException {
+    return ConfigReader.read(file, overrides(role, shared, settings), reader);
+  }
+
+  /// @throws ConfigException if this machine's copy of the cluster's settings cannot be read
+  public static Trial inForce(Path file) throws ConfigException {
+    return new Trial(ClusterValues.beside(file), false);
   }
 
   /// The same for a file that may be missing: then everything has its default.
@@ -36,10 +54,30 @@ public final class ConfigFiles {
   public static <T> LoadedConfig<T> readOptional(
       ConfigRole role, Path file, SharedKeys shared, Function<ConfigTable, T> reader)
       throws ConfigException {
+    return readOptional(role, file, shared, inForce(file), reader);
+  }
+
+  /// The same with other settings of the cluster than this machine has.
+  ///
+  /// @throws ConfigException with all problems
+  public static <T> LoadedConfig<T> readOptional(
+      ConfigRole role,
+      Path file,
+      SharedKeys shared,
+      Trial settings,
+      Function<ConfigTable, T> reader)
+      throws ConfigException {
     return isGiven(role, file)
-        ? read(role, file, shared, reader)
+        ? read(role, file, shared, settings, reader)
         : ConfigReader.parse(
-            file.toString(), "", Overrides.NONE.withShared(shared.of(role)), reader);
+            file.toString(),
+            "",
+            Overrides.NONE.withShared(shared.of(role)).withCluster(role, settings),
+            reader);
+  }
+
+  private static Overrides overrides(ConfigRole role, SharedKeys shared, Trial settings) {
+    return overrides(role).withShared(shared.of(role)).withCluster(role, settings);
   }
 
   /// Whether the file exists, or a variable for it.

@@ -168,7 +168,7 @@ public final class ConfigReader {
     throw new ConfigException(source, reading.problems);
   }
 
-  private static ObjectNode treeOf(String source, String text) throws ConfigException {
+  static ObjectNode treeOf(String source, String text) throws ConfigException {
     refuse(source, text, HUGE_NUMBER, "a number of more than 18 digits");
     refuse(source, text, LONE_RETURN, "lines end as on old Macs (CR alone): save it with LF");
     try {

@@ -122,7 +122,7 @@ final class ConfigReading {
   }
 
   /// The variable that sets a key, or the nearest table or list around it.
-  private Optional<String> variableOf(String path) {
+  Optional<String> variableOf(String path) {
     return variables.keySet().stream()
         .filter(set -> path.equals(set) || path.startsWith(set + ".") || path.startsWith(set + "["))
         .max(Comparator.comparingInt(String::length))

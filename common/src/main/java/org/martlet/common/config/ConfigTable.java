@@ -480,7 +480,9 @@ public final class ConfigTable {
 
   private void note(String key, String value, Kind kind, boolean isSet) {
     if (!standIn) {
-      reading.entries.add(new ConfigEntry(path, key, value, kind, isSet, free));
+      Optional<String> givenBy =
+          reading.variableOf(pathOf(key)).or(() -> reading.variableOf(pathOf(key + FILE)));
+      reading.entries.add(new ConfigEntry(path, key, value, kind, isSet, free, givenBy));
     }
   }
 

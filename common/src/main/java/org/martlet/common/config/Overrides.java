@@ -27,7 +27,7 @@ import tools.jackson.databind.node.StringNode;
 public final class Overrides {
   /// For a file that no variable changes.
   public static final Overrides NONE =
-      new Overrides("", Map.of(), Map.of(), Map.of(), List.of(), Map.of());
+      new Overrides("", Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Beneath.NONE);
 
   private static final String PREFIX = "MARTLET_";
   private static final String SEPARATOR = "__";
@@ -41,6 +41,14 @@ public final class Overrides {
   /// @param unread why it has given no value. That counts unless only its name is asked for
   record NamedFile(String name, Optional<ConfigProblem> unread) {}
 
+  /// The cluster's settings for the file; by path.
+  ///
+  /// @param wins see [Trial]
+  private record Beneath(Map<String, JsonNode> values, boolean wins) {
+    static final Beneath NONE = new Beneath(Map.of(), false);
+  }
+
+  private final Beneath beneath;
   private final String prefix;
   private final Map<String, Given> values;
 
@@ -61,7 +69,9 @@ public final class Overrides {
       Map<String, NamedFile> files,
       Map<String, String> others,
       List<ConfigProblem> problems,
-      Map<String, String> shared) {
+      Map<String, String> shared,
+      Beneath beneath) {
+    this.beneath = beneath;
     this.prefix = prefix;
     this.values = values;
     this.files = files;
@@ -72,7 +82,13 @@ public final class Overrides {
 
   /// The same, with values for keys that may be missing in the file.
   Overrides withShared(Map<String, String> values) {
-    return new Overrides(prefix, this.values, files, others, problems, values);
+    return new Overrides(prefix, this.values, files, others, problems, values, beneath);
+  }
+
+  /// The same, with the cluster's settings for the file.
+  Overrides withCluster(ConfigRole role, Trial settings) {
+    Beneath ofRole = new Beneath(settings.values().of(role), settings.wins());
+    return new Overrides(prefix, values, files, others, problems, shared, ofRole);
   }
 
   /// The overrides for one file.
@@ -94,7 +110,7 @@ public final class Overrides {
               }
             });
     values.replaceAll((path, given) -> asTable(path, given, values.keySet(), problems));
-    return new Overrides(prefix, values, files, others, problems, Map.of());
+    return new Overrides(prefix, values, files, others, problems, Map.of(), Beneath.NONE);
   }
 
   /// A file for a table in which other variables set keys must be read before they do.
@@ -225,7 +241,23 @@ public final class Overrides {
           put(root, path, given.value);
           variables.put(path, given.variable);
         });
+    beneath.values.forEach(
+        (path, value) -> {
+          if (!hasOwn(root, twinOf(path)) && (beneath.wins || !hasOwn(root, path))) {
+            put(root, path, value.deepCopy());
+            variables.put(path, ClusterValues.ORIGIN);
+          }
+        });
     return variables;
+  }
+
+  private boolean hasOwn(ObjectNode root, String path) {
+    return files.containsKey(path) || !root.at("/" + path.replace('.', '/')).isMissingNode();
+  }
+
+  /// A secret and the name of its file are one setting.
+  private static String twinOf(String path) {
+    return path.endsWith("_file") ? path.replaceFirst("_file$", "") : path + "_file";
   }
 
   /// Replaces anything in the way. The reader then reports that it is not a table.

@@ -2,9 +2,12 @@ package org.martlet.control.api;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
+import org.martlet.control.settings.SettingsChange;
+import org.martlet.control.settings.SettingsOverview;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
@@ -91,6 +94,18 @@ public interface ClusterFacts {
   RingsPushed pushRings(String user) throws IOException, Refused;
 
   ClusterChanges changes();
+
+  /// What `martlet config get` and `list` print.
+  ///
+  /// @throws IllegalArgumentException with the reason as a text, if there is no such key
+  /// @throws Refused if no machine tells its settings
+  SettingsOverview settings(Optional<String> key, boolean all) throws Refused;
+
+  /// What `martlet config set` and `unset` do.
+  ///
+  /// @throws IllegalArgumentException with the reason as a text, if a key or a value is wrong
+  /// @throws Refused if it is not possible now; nothing has changed
+  SettingsOverview change(SettingsChange change) throws Refused;
 
   /// A change of a ring that an operator has seen and confirmed.
   ///

@@ -23,19 +23,21 @@ public final class Releases {
   ///
   /// @throws UserMistake if a machine answers with one
   public static void requireRegions(NodeClient client, Layout layout) {
+    requireLayout(LayoutFormat.REGIONS_VERSION, "regions", client, layout);
+  }
+
+  /// @param feature what needs that version of the record
+  /// @throws UserMistake if a machine answers with a release that cannot read it
+  public static void requireLayout(int version, String feature, NodeClient client, Layout layout) {
     List<Endpoint> servers = layout.living().stream().map(Member::endpoint).toList();
     String older =
         Reports.of(client, servers, NodeReport.PATH, NodeReport.class).entrySet().stream()
-            .filter(
-                node ->
-                    node.getValue()
-                        .filter(one -> one.knownLayout() < LayoutFormat.REGIONS_VERSION)
-                        .isPresent())
+            .filter(node -> node.getValue().filter(one -> one.knownLayout() < version).isPresent())
             .map(node -> node.getKey().toString())
             .collect(Collectors.joining(", "));
     if (!older.isEmpty()) {
       throw new UserMistake(
-          "these servers run a release without regions; upgrade them first: " + older);
+          "these servers run a release without " + feature + "; upgrade them first: " + older);
     }
   }
 

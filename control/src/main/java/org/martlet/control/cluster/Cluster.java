@@ -20,7 +20,6 @@ import org.martlet.clusterclient.backend.ClusterView;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.config.DurationText;
 import org.martlet.common.config.Secret;
 import org.martlet.common.config.SharedKeys;
 import org.martlet.common.device.RejoinRule;
@@ -441,26 +440,7 @@ public final class Cluster {
 
   /// The values that the files of all servers share.
   public SharedKeys sharedKeys() {
-    return config
-        .reclaimAge()
-        .map(DurationText::format)
-        .map(
-            age ->
-                new SharedKeys(
-                    Map.of(
-                        ConfigRole.OBJECT_SERVER,
-                        Map.of("devices.reclaim_age", age, "outbox.reclaim_age", age),
-                        ConfigRole.CONTAINER_SERVER,
-                        Map.of(
-                            "devices.reclaim_age",
-                            age,
-                            "metadata.reclaim_age",
-                            age,
-                            "reports.reclaim_age",
-                            age),
-                        ConfigRole.REPLICATOR,
-                        Map.of("replication.reclaim_age", age))))
-        .orElse(SharedKeys.NONE);
+    return config.sharedKeys();
   }
 
   /// The content of the cluster's file at the start.
@@ -518,7 +498,7 @@ public final class Cluster {
     }
   }
 
-  private static List<byte[]> sealingKeys(ClusterConfig.Common common) {
+  static List<byte[]> sealingKeys(ClusterConfig.Common common) {
     return Stream.concat(Stream.of(common.sealingKey()), common.otherSealingKey().stream())
         .map(Cluster::bytes)
         .toList();

@@ -4,10 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.common.config.DurationText;
 import org.martlet.common.config.HostKeys;
 import org.martlet.common.config.Secret;
+import org.martlet.common.config.SharedKeys;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.event.EventReceiver;
@@ -49,6 +53,29 @@ public record ClusterConfig(
   ClusterConfig with(Common other) {
     return new ClusterConfig(
         other, tls, policies, erasure, log, audit, health, deadDisks, reclaimAge, eventReceivers);
+  }
+
+  /// The values that the files of all servers share.
+  public SharedKeys sharedKeys() {
+    return reclaimAge
+        .map(DurationText::format)
+        .map(
+            age ->
+                new SharedKeys(
+                    Map.of(
+                        ConfigRole.OBJECT_SERVER,
+                        Map.of("devices.reclaim_age", age, "outbox.reclaim_age", age),
+                        ConfigRole.CONTAINER_SERVER,
+                        Map.of(
+                            "devices.reclaim_age",
+                            age,
+                            "metadata.reclaim_age",
+                            age,
+                            "reports.reclaim_age",
+                            age),
+                        ConfigRole.REPLICATOR,
+                        Map.of("replication.reclaim_age", age))))
+        .orElse(SharedKeys.NONE);
   }
 
   /// Reads the root of the file.

@@ -1,6 +1,8 @@
 package org.martlet.control.cluster;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.martlet.common.ring.RingFile;
@@ -26,7 +28,7 @@ public final class LayoutCopy {
   private volatile Optional<Layout> current = Optional.empty();
   private Optional<LayoutFile.Stamp> read = Optional.empty();
   private boolean complained;
-  private Consumer<Layout> listener = layout -> {};
+  private final List<Consumer<Layout>> listeners = new ArrayList<>();
 
   LayoutCopy(LayoutFile file, PolicyRings rings, RingInbox inbox, RingSeal seal) {
     this.file = file;
@@ -74,14 +76,14 @@ public final class LayoutCopy {
     rings.follow(current);
   }
 
-  /// Sets the listener for records that come into force from now on.
-  synchronized void onChange(Consumer<Layout> change) {
-    listener = change;
+  /// Adds a listener for records that come into force from now on. It must not block.
+  public synchronized void onChange(Consumer<Layout> change) {
+    listeners.add(change);
   }
 
   private void putInForce(Layout layout) {
     current = Optional.of(layout);
-    listener.accept(layout);
+    listeners.forEach(listener -> listener.accept(layout));
   }
 
   private boolean isNewer(Layout layout) {

@@ -10,6 +10,7 @@ import org.martlet.common.config.LoadedConfig;
 import org.martlet.common.ring.RingFileException;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.storageservice.seal.SealingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,19 @@ public final class ServerFiles {
   public static String clusterId(Path file) {
     try {
       return Cluster.id(file);
+    } catch (ConfigException e) {
+      throw new UserMistake(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /// Reads the keys that seal stored secrets; needs no rings.
+  ///
+  /// @throws UserMistake if the file is missing or wrong
+  public static SealingKeys sealingKeys(Path file) {
+    try {
+      ClusterConfig config =
+          ConfigFiles.read(ConfigRole.CLUSTER, file, ClusterConfig::read).config();
+      return new SealingKeys(Cluster.sealingKeys(config.common()));
     } catch (ConfigException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

@@ -103,7 +103,8 @@ public final class Adoption {
         known.map(Layout::revision).orElse(1L),
         List.copyOf(members.values()),
         rings,
-        known.map(Layout::policies).orElse(List.of()));
+        known.map(Layout::policies).orElse(List.of()),
+        known.map(Layout::settings).orElse(""));
   }
 
   private boolean wasInRings(Member member) {

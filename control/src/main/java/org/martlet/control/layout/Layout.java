@@ -22,8 +22,13 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 /// @param members the machines as they shall be
 /// @param rings as they are
 /// @param policies beside those of `cluster.toml`
+/// @param settings those of `martlet config`, sealed; empty if there are none
 public record Layout(
-    long revision, List<Member> members, List<LayoutRing> rings, List<AddedPolicy> policies) {
+    long revision,
+    List<Member> members,
+    List<LayoutRing> rings,
+    List<AddedPolicy> policies,
+    String settings) {
   public static final String ACCOUNT = "account";
   public static final String CONTAINER = "container";
   public static final String OBJECT = "object";
@@ -84,7 +89,8 @@ public record Layout(
         Stream.of(ACCOUNT, CONTAINER, OBJECT)
             .map(name -> firstRing(name, member, partPower))
             .toList(),
-        List.of());
+        List.of(),
+        "");
   }
 
   private static LayoutRing firstRing(String name, Member member, int partPower) {
@@ -251,7 +257,7 @@ public record Layout(
     }
     List<Member> more = new ArrayList<>(members);
     more.add(joining(reported, zoneAmong(members, reported.zone().name())));
-    return new Layout(revision, more, rings, policies);
+    return new Layout(revision, more, rings, policies, settings);
   }
 
   /// The same for a known machine that may have another address or other ports now. Then there are
@@ -347,19 +353,23 @@ public record Layout(
   }
 
   public Layout withRevision(long other) {
-    return new Layout(other, members, rings, policies);
+    return new Layout(other, members, rings, policies, settings);
+  }
+
+  public Layout withSettings(String blob) {
+    return new Layout(revision, members, rings, policies, blob);
   }
 
   Layout withMembers(List<Member> others) {
-    return new Layout(revision, others, rings, policies);
+    return new Layout(revision, others, rings, policies, settings);
   }
 
   Layout withRings(List<LayoutRing> others) {
-    return new Layout(revision, members, others, policies);
+    return new Layout(revision, members, others, policies, settings);
   }
 
   Layout withPolicies(List<AddedPolicy> others) {
-    return new Layout(revision, members, rings, others);
+    return new Layout(revision, members, rings, others, settings);
   }
 
   private Member known(Endpoint endpoint) {

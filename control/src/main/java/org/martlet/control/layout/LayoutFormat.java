@@ -18,18 +18,19 @@ import org.martlet.ringbuilder.builder.RingBuilderException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/// The record as it is stored and sent: one JSON object. It has version 3 if it names regions, or 2
-/// if it has erasure coding, so that older releases refuse it instead of dropping that; else
-/// version 1. `docs/internals/disk-format.md` lists the keys. [Ports], [Zone] and [Disk] are stored
-/// with the names of their components.
+/// The record as it is stored and sent: one JSON object. It has version 4 if it has settings, 3 if
+/// it names regions, or 2 if it has erasure coding, so that older releases refuse it instead of
+/// dropping that; else version 1. `docs/internals/disk-format.md` lists the keys. [Ports], [Zone]
+/// and [Disk] are stored with the names of their components.
 public final class LayoutFormat {
   /// [PartPowers] keeps the rings within it.
   public static final int MAX_BYTES = 64 << 20;
 
   public static final int REGIONS_VERSION = 3;
+  public static final int SETTINGS_VERSION = 4;
 
   /// The newest that this release reads.
-  public static final int VERSION = REGIONS_VERSION;
+  public static final int VERSION = SETTINGS_VERSION;
 
   private static final String FORMAT = "martlet-layout";
   private static final int FIRST_VERSION = 1;
@@ -42,6 +43,7 @@ public final class LayoutFormat {
   private record Version(int version) {}
 
   /// @param policies from version 2 on
+  /// @param settings in version 4
   @JsonInclude(NON_ABSENT)
   private record Stored(
       String format,
@@ -49,7 +51,8 @@ public final class LayoutFormat {
       long revision,
       List<StoredMember> machines,
       List<StoredRing> rings,
-      Optional<List<StoredPolicy>> policies) {}
+      Optional<List<StoredPolicy>> policies,
+      Optional<String> settings) {}
 
   @JsonInclude(NON_ABSENT)
   private record StoredMember(
@@ -132,10 +135,7 @@ public final class LayoutFormat {
   }
 
   public static byte[] write(Layout layout, BuilderText form) {
-    int version =
-        layout.namesRegions()
-            ? REGIONS_VERSION
-            : layout.schemes().isEmpty() ? FIRST_VERSION : ERASURE_VERSION;
+    int version = versionOf(layout);
     Stored stored =
         new Stored(
             FORMAT,
@@ -145,8 +145,19 @@ public final class LayoutFormat {
             layout.rings().stream().map(ring -> StoredRing.of(ring, form)).toList(),
             version > FIRST_VERSION
                 ? Optional.of(layout.policies().stream().map(StoredPolicy::of).toList())
-                : Optional.empty());
+                : Optional.empty(),
+            Optional.of(layout.settings()).filter(text -> !text.isEmpty()));
     return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(stored);
+  }
+
+  private static int versionOf(Layout layout) {
+    if (!layout.settings().isEmpty()) {
+      return SETTINGS_VERSION;
+    }
+    if (layout.namesRegions()) {
+      return REGIONS_VERSION;
+    }
+    return layout.schemes().isEmpty() ? FIRST_VERSION : ERASURE_VERSION;
   }
 
   /// Whether two records say the same.
@@ -186,6 +197,11 @@ public final class LayoutFormat {
         stored.revision(),
         stored.machines().stream().map(StoredMember::member).toList(),
         stored.rings().stream().map(ring -> ring.ring(form)).toList(),
-        policies.stream().map(StoredPolicy::policy).toList());
+        policies.stream().map(StoredPolicy::policy).toList(),
+        version < SETTINGS_VERSION
+            ? ""
+            : stored
+                .settings()
+                .orElseThrow(() -> new StrictJson.WrongField("settings", String.class)));
   }
 }

@@ -21,6 +21,8 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Pending;
 import org.martlet.control.recon.NodeReport;
 import org.martlet.control.recon.ProxyPage;
+import org.martlet.control.settings.MachineSettings;
+import org.martlet.control.settings.SettingsReport;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
 
@@ -44,7 +46,21 @@ record ClueReading(Survey survey, Cluster cluster) {
         oldestImport,
         keptParts(),
         leaps(),
-        damage);
+        damage,
+        settings());
+  }
+
+  private MachineSettings settings() {
+    Map<String, SettingsReport> found = new TreeMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              if (reply.message() instanceof SettingsReport told) {
+                found.put(question.server().toString(), told);
+              }
+            });
+    return new MachineSettings(found);
   }
 
   private Map<String, Duration> leaps() {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.recon.NodeReport;
+import org.martlet.control.settings.MachineSettings;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
 
@@ -22,6 +23,7 @@ import org.martlet.storageservice.keystore.KeyWatch;
 /// @param oldestImport of those that are open
 /// @param keptParts by the address of a process
 /// @param leaps how far the clocks in doubt are ahead of the expected time, by machine
+/// @param settings of the machines that tell them
 public record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
@@ -35,7 +37,8 @@ public record Clues(
     Optional<Hold> oldestImport,
     Map<String, ReplicationReport.KeptParts> keptParts,
     Map<String, Duration> leaps,
-    Damage damage) {
+    Damage damage,
+    MachineSettings settings) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.mirror.MirrorOverview;
 import org.martlet.common.protocol.StoragePolicy;
@@ -35,11 +36,14 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingHolder;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.RingVersions;
+import org.martlet.control.layout.Member;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.recon.NodeReport;
 import org.martlet.control.recon.ProxyPage;
+import org.martlet.control.settings.SettingsPage;
+import org.martlet.control.settings.SettingsReport;
 
 /// Reads the state of a cluster. First it asks every server for its identity, and then only those
 /// that answered for everything else. So it waits only once for a server that is down.
@@ -276,14 +280,24 @@ public final class Survey {
                     Stream.of(RINGS, replicationPage, READY, SIGNED)
                         .map(target -> new StorageNodes.Question(first, target)));
     Stream<StorageNodes.Question> ofProxies = proxies.stream().flatMap(ProxyReading::questions);
+    Stream<StorageNodes.Question> ofMachines =
+        cluster.layout().stream()
+            .flatMap(layout -> layout.living().stream())
+            .map(Member::endpoint)
+            .filter(processes::containsKey)
+            .map(machine -> new StorageNodes.Question(machine, SettingsPage.PATH));
     rest =
         nodes.ask(
             "GET",
-            Stream.of(ofAddresses, ofObjects, ofProcesses, ofProxies).flatMap(all -> all),
+            Stream.of(ofAddresses, ofObjects, ofProcesses, ofProxies, ofMachines)
+                .flatMap(all -> all),
             Survey::read);
   }
 
   private static Object read(StorageNodes.Question question, byte[] json) {
+    if (question.target().equals(SettingsPage.PATH)) {
+      return Json.read(json, SettingsReport.class);
+    }
     Class<? extends Record> type = REPORTS.get(question.target());
     return type == null ? json : Lenient.read(json, type);
   }

@@ -38,6 +38,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     keptParts(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
+    new SettingWarnings(clues.settings(), found).find();
     if (!found.isHindered()) {
       services(found);
       outbox(found);

@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogLevel;
 import org.martlet.control.log.LogPage;
+import org.martlet.control.settings.SettingsChange;
+import org.martlet.control.settings.SettingsOverview;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogSurvey;
@@ -47,6 +49,16 @@ public final class SilentCluster implements ClusterFacts {
         throw none();
       }
     };
+  }
+
+  @Override
+  public SettingsOverview settings(Optional<String> key, boolean all) {
+    throw none();
+  }
+
+  @Override
+  public SettingsOverview change(SettingsChange change) {
+    throw none();
   }
 
   private static IllegalArgumentException none() {

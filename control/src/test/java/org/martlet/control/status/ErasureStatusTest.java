@@ -20,6 +20,7 @@ import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.HealthConfig;
+import org.martlet.control.settings.MachineSettings;
 
 final class ErasureStatusTest {
   private static final StoragePolicy EC =
@@ -194,7 +195,8 @@ final class ErasureStatusTest {
             Optional.empty(),
             Map.of(),
             Map.of(),
-            Damage.NONE);
+            Damage.NONE,
+            MachineSettings.NONE);
     assertThat(problems(read()))
         .singleElement()
         .asString()

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.mirror.MirrorOverview;
+import org.martlet.control.settings.MachineSettings;
 
 /// Parts of a status, well unless said otherwise.
 public final class Samples {
@@ -24,7 +25,8 @@ public final class Samples {
           Optional.empty(),
           Map.of(),
           Map.of(),
-          Damage.NONE);
+          Damage.NONE,
+          MachineSettings.NONE);
 
   private Samples() {}
 

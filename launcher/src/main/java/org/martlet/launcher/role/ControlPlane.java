@@ -3,6 +3,8 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.martlet.common.protocol.Refused;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.api.RingPlan;
@@ -15,7 +17,11 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.disk.MachineDisks;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.control.ring.RingPlans;
+import org.martlet.control.settings.SettingsChange;
+import org.martlet.control.settings.SettingsOverview;
+import org.martlet.control.settings.SharedSettings;
 import org.martlet.control.status.AccountSurvey;
 import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.LogLevels;
@@ -32,7 +38,8 @@ public record ControlPlane(
     Lookups lookups,
     LogLevels levels,
     RingPlans plans,
-    ConsoleChanges changes)
+    ConsoleChanges changes,
+    SharedSettings shared)
     implements ClusterFacts, AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
@@ -57,7 +64,8 @@ public record ControlPlane(
         new Lookups(cluster, () -> names),
         new LogLevels(cluster),
         new RingPlans(cluster, installation.builders(), runtime.clock()),
-        new ConsoleChanges(cluster, client, installation, new MachineDisks(cluster, client)::of));
+        new ConsoleChanges(cluster, client, installation, new MachineDisks(cluster, client)::of),
+        new SharedSettings(cluster, client));
   }
 
   @Override
@@ -134,6 +142,24 @@ public record ControlPlane(
   @Override
   public RingApplied apply(RingOrder order, String user) throws IOException, Refused {
     return plans.apply(order, user);
+  }
+
+  @Override
+  public SettingsOverview settings(Optional<String> key, boolean all) throws Refused {
+    return orRefused(() -> shared.get(key, all));
+  }
+
+  @Override
+  public SettingsOverview change(SettingsChange change) throws Refused {
+    return orRefused(() -> shared.change(change));
+  }
+
+  private static <T> T orRefused(Supplier<T> work) throws Refused {
+    try {
+      return work.get();
+    } catch (UserMistake e) {
+      throw new Refused(String.valueOf(e.getMessage()));
+    }
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.LoadedConfig;
 import org.martlet.common.config.SharedKeys;
+import org.martlet.common.config.Trial;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ring.RingFileException;
@@ -47,6 +48,21 @@ public final class FileCheck {
   private boolean neverSamples;
   private boolean acceptsSamples;
   private SharedKeys shared = SharedKeys.NONE;
+
+  /// Empty for the settings of the cluster that this machine has.
+  private final Optional<Trial> trial;
+
+  public FileCheck() {
+    this.trial = Optional.empty();
+  }
+
+  FileCheck(Trial trial) {
+    this.trial = Optional.of(trial);
+  }
+
+  private Trial settings(Path file) throws ConfigException {
+    return trial.isPresent() ? trial.get() : ConfigFiles.inForce(file);
+  }
 
   /// Checks for variables that fit no file.
   void environment(Map<String, String> environment) {
@@ -108,7 +124,8 @@ public final class FileCheck {
       Path file,
       Function<ConfigTable, T> reader,
       Function<T, ServerTlsConfig> tls) {
-    Optional<T> read = look(file, () -> ConfigFiles.read(role, file, shared, reader));
+    Optional<T> read =
+        look(file, () -> ConfigFiles.read(role, file, shared, settings(file), reader));
     read.ifPresent(
         config -> {
           samples.add(config);
@@ -135,7 +152,7 @@ public final class FileCheck {
 
   /// A file that may be missing.
   void optional(ConfigRole role, Path file, Function<ConfigTable, ?> reader) {
-    look(file, () -> ConfigFiles.readOptional(role, file, shared, reader));
+    look(file, () -> ConfigFiles.readOptional(role, file, shared, settings(file), reader));
   }
 
   private interface Reading<T> {
@@ -201,15 +218,27 @@ public final class FileCheck {
   Optional<Cluster> cluster(Path file, Platform platform) {
     try {
       Cluster cluster = Cluster.load(file, platform);
-      shared = cluster.sharedKeys();
-      samples.add(cluster.config());
-      cluster.config().audit().problem().ifPresent(problems::add);
-      ofFiles.addAll(ConfigFiles.read(ConfigRole.CLUSTER, file, ClusterConfig::read).warnings());
+      clusterFile(file);
       return Optional.of(cluster);
     } catch (ConfigException | RingFileException | TlsProblem e) {
       problems.add(String.valueOf(e.getMessage()));
       return Optional.empty();
     }
+  }
+
+  /// The same without the rings.
+  void clusterFile(Path file) {
+    look(
+            file,
+            () ->
+                ConfigFiles.read(
+                    ConfigRole.CLUSTER, file, shared, settings(file), ClusterConfig::read))
+        .ifPresent(
+            config -> {
+              shared = config.sharedKeys();
+              samples.add(config);
+              config.audit().problem().ifPresent(problems::add);
+            });
   }
 
   /// A cluster that runs with sample secrets goes on running. The variable is for its new disks.

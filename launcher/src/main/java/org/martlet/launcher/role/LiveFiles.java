@@ -2,6 +2,7 @@ package org.martlet.launcher.role;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,7 @@ public final class LiveFiles {
       LoadedConfig<T> before = loaded;
       warnOf(next);
       if (next.config().equals(before.config())) {
+        loaded = next;
         LOG.info("{} was read again: nothing has changed", file);
         return;
       }
@@ -166,6 +168,13 @@ public final class LiveFiles {
     } catch (ConfigException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /// The keys of all files, as they were last read.
+  public synchronized Map<ConfigRole, List<ConfigEntry>> entries() {
+    Map<ConfigRole, List<ConfigEntry>> entries = new EnumMap<>(ConfigRole.class);
+    files.forEach(file -> entries.put(file.role, file.loaded.entries()));
+    return entries;
   }
 
   /// From now on, the log shows only the settings that a file or a variable sets.

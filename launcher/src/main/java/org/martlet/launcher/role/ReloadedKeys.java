@@ -1,10 +1,11 @@
 package org.martlet.launcher.role;
 
 import java.util.Set;
+import org.martlet.common.config.SettingKey;
 
 /// The keys that take effect when a running process reads its files again. The samples in `etc/`
 /// mark them as "(reloaded)". The name of a table means all keys in it.
-final class ReloadedKeys {
+public final class ReloadedKeys {
   static final Set<String> CLUSTER =
       Set.of(
           "cluster.secret",
@@ -36,6 +37,18 @@ final class ReloadedKeys {
           "replication.requests_per_second");
 
   private ReloadedKeys() {}
+
+  /// Whether a change of this key needs no restart.
+  public static boolean isReloaded(SettingKey key) {
+    Set<String> marked =
+        switch (key.role()) {
+          case CLUSTER -> CLUSTER;
+          case PROXY_SERVER -> PROXY;
+          case REPLICATOR -> BACKGROUND;
+          case OBJECT_SERVER, CONTAINER_SERVER -> Set.of();
+        };
+    return covers(marked, key.path());
+  }
 
   /// Whether a key is marked, or is in a marked table.
   static boolean covers(Set<String> marked, String key) {

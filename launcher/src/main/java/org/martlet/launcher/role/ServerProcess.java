@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.config.Trial;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
@@ -104,6 +105,19 @@ public final class ServerProcess {
         .getOut()
         .println(
             "all files are good" + (warnings.isEmpty() ? "" : " enough to start, with warnings"));
+  }
+
+  /// Why the servers would not start with these settings of the cluster; empty if they would.
+  public Optional<String> problemsWith(Trial settings) {
+    FileCheck check = new FileCheck(settings);
+    check.clusterFile(clusterFile);
+    files.accept(check);
+    try {
+      check.finish();
+      return Optional.empty();
+    } catch (UserMistake e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
   }
 
   private ProcessMemory memory(FileCheck check) {

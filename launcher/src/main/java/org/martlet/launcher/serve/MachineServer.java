@@ -159,6 +159,7 @@ public final class MachineServer {
     // The home may lie elsewhere now, or have got an authority.
     home.change(machine -> machine);
     checkSecrets(home);
+    new ClusterValuesCopy(home, process(home)).takeAtStart();
   }
 
   /// Before the servers start, only the disks can witness the clock.
@@ -213,6 +214,10 @@ public final class MachineServer {
     for (MachineService service : services) {
       context.runtime().mount(behind -> service.before(behind, context));
     }
+    SettingsKeeper settings =
+        new SettingsKeeper(
+            new ClusterValuesCopy(home, process(home)), context.cluster(), context.runtime());
+    context.runtime().mount(settings::before);
     StorageNode.startBesideProxy(
         home.etc(), context.cluster(), context.runtime(), context.running());
     CompletableFuture<FirstUserWork> begun = new CompletableFuture<>();
@@ -223,6 +228,7 @@ public final class MachineServer {
             context.cluster(),
             context.runtime(),
             context.running());
+    settings.start();
     showClusterCertificate(context, proxy);
     String console = wish.isOn() ? startConsole(context, proxy) : "off";
     for (MachineService service : services) {
