@@ -9,6 +9,8 @@ import org.martlet.cli.change.RemoveCommand;
 import org.martlet.cli.change.ShowCommand;
 import org.martlet.cli.options.CommandGroup;
 import org.martlet.launcher.membership.BackupCommand;
+import org.martlet.launcher.membership.ChangeAuthorityCommand;
+import org.martlet.launcher.membership.ChangeSecretCommand;
 import org.martlet.launcher.membership.InitCommand;
 import org.martlet.launcher.membership.InviteCommand;
 import org.martlet.launcher.membership.JoinCommand;
@@ -33,6 +35,8 @@ import picocli.CommandLine.Command;
       RemoveCommand.class,
       PlaceCommand.class,
       ReaddressCommand.class,
+      ChangeSecretCommand.class,
+      ChangeAuthorityCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       AdoptCommand.class

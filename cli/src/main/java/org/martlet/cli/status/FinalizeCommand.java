@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "Then set format in cluster.toml, so that new devices have it, too.",
+      "New disks get the format, too. In a cluster made by hand, set format in cluster.toml for that.",
       "Exit code: 0 all devices have it; 1 some do not; 2 no node answers."
     })
 public final class FinalizeCommand extends DirectCommand {

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.martlet.common.model.Sha256;
 
 /// Makes a certificate with its key (EC, P-256). The JDK has no public way to make one.
@@ -50,15 +52,39 @@ public final class NewCertificate {
     return make(name(name), keys, name(name), keys, valid, List.of());
   }
 
-  /// Reads an authority that was made and saved earlier.
+  /// Reads an authority that was made and saved earlier: the first certificate that has the key.
   public static NewCertificate read(TlsFiles files) throws TlsProblem {
-    X509Certificate certificate = Certificates.read(files.certificate()).getFirst();
-    PrivateKey key = PrivateKeys.read(files.key(), certificate.getPublicKey());
-    if (!key.getAlgorithm().equals("EC") || !PrivateKeys.match(key, certificate.getPublicKey())) {
-      throw new TlsProblem(
-          files.key(), "it is not the EC key of the first certificate in " + files.certificate());
+    List<X509Certificate> all = Certificates.read(files.certificate());
+    PrivateKey key = PrivateKeys.read(files.key(), all.getFirst().getPublicKey());
+    for (X509Certificate certificate : all) {
+      if (key.getAlgorithm().equals("EC") && PrivateKeys.match(key, certificate.getPublicKey())) {
+        return new NewCertificate(certificate, key);
+      }
     }
-    return new NewCertificate(certificate, key);
+    throw new TlsProblem(
+        files.key(), "it is not the EC key of a certificate in " + files.certificate());
+  }
+
+  /// Signs another authority, so that whoever trusts this one accepts what the other signs.
+  ///
+  /// @return the cross-certificate, as PEM
+  public String vouchFor(NewCertificate other, Validity valid) {
+    byte[] subject = other.certificate.getSubjectX500Principal().getEncoded();
+    byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
+    return make(subject, other.pair(), issuer, pair(), valid, List.of()).certificatePem();
+  }
+
+  /// The certificates in a file by which other authorities vouch for this one, as PEM.
+  public String vouchersIn(Path file) throws TlsProblem {
+    return Certificates.read(file).stream()
+        .filter(one -> one.getPublicKey().equals(certificate.getPublicKey()))
+        .filter(one -> !one.getIssuerX500Principal().equals(one.getSubjectX500Principal()))
+        .map(one -> new NewCertificate(one, key).certificatePem())
+        .collect(Collectors.joining());
+  }
+
+  private KeyPair pair() {
+    return new KeyPair(certificate.getPublicKey(), key);
   }
 
   /// Makes a certificate that signs itself. Clients must be told to trust it.
@@ -72,8 +98,7 @@ public final class NewCertificate {
   /// Makes a certificate that this authority signs.
   public NewCertificate issue(String name, List<String> hosts, Validity valid) {
     byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
-    KeyPair signer = new KeyPair(certificate.getPublicKey(), key);
-    return make(name(name), keys(), issuer, signer, valid, hosts);
+    return make(name(name), keys(), issuer, pair(), valid, hosts);
   }
 
   /// Whether a certificate that was made here is for exactly these names and addresses.

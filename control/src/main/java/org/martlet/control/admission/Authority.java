@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.martlet.common.config.Secret;
 import org.martlet.common.tls.NewCertificate;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.common.tls.TlsProblem;
@@ -28,13 +29,34 @@ public final class Authority {
   /// Makes one, unless the home has one.
   public static void create(Home home, Instant now) throws IOException {
     if (!home.hasAuthority()) {
-      // Clients that trust several clusters find an authority by its name.
-      String name = "Martlet cluster " + UUID.randomUUID();
-      NewCertificate made =
-          NewCertificate.authority(
-              name, new NewCertificate.Validity(now.minus(EARLY), now.plus(LIFE)));
+      NewCertificate made = make(now);
       save(home, made.certificatePem(), made.keyPem());
     }
+  }
+
+  private static NewCertificate make(Instant now) {
+    // Clients that trust several clusters find an authority by its name.
+    return NewCertificate.authority("Martlet cluster " + UUID.randomUUID(), validity(now));
+  }
+
+  private static NewCertificate.Validity validity(Instant now) {
+    return new NewCertificate.Validity(now.minus(EARLY), now.plus(LIFE));
+  }
+
+  /// The authority that is to replace this one.
+  ///
+  /// @param certificates its own, and the one by which this one vouches for it, as PEM
+  public record Successor(String certificates, Secret key) {}
+
+  public Successor successor(Instant now) {
+    NewCertificate next = make(now);
+    return new Successor(
+        next.certificatePem() + signer.vouchFor(next, validity(now)), new Secret(next.keyPem()));
+  }
+
+  /// What servers show after their own certificate, for clients that trust the authority before.
+  String vouchers(Home home) throws TlsProblem {
+    return signer.vouchersIn(home.authority());
   }
 
   /// The certificate comes last: a home that has it has the key, too.

@@ -1,23 +1,40 @@
 package org.martlet.control.admission;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.AtomicFile;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.UserMistake;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/// The backup of a cluster's secrets: a [JoinResponse] in a file.
+/// The backup of a cluster's secrets: a [JoinResponse] in a file, with the cluster's scope keys.
 public final class Backup {
+  /// As in the file of `martlet encryption backup`, so that `encryption restore` reads both.
+  private static final String SCOPE_KEYS = "scope_keys";
+
   private Backup() {}
 
   /// Replaces only a backup with the same secrets: another one may have the last copy of a key.
   ///
   /// @throws UserMistake if another file is there, or the backup would be of no use
   public static JoinResponse write(Home home, Path file) throws IOException {
+    return write(home, file, List.of());
+  }
+
+  /// The same with scope keys. Those that only the file has stay in it: the cluster may have lost
+  /// them. One that was erased comes as a document without a key, and replaces its earlier one.
+  public static JoinResponse write(Home home, Path file, List<JsonNode> scopeKeys)
+      throws IOException {
     JoinResponse response = JoinResponse.from(home);
     if (!ServerFiles.clusterId(home.clusterFile()).equals(response.cluster())) {
       throw new UserMistake(
@@ -35,9 +52,26 @@ public final class Backup {
           file
               + " exists, and is not a backup of the same secrets: keep it, and name another file");
     }
-    byte[] json = response.toJson();
+    Map<String, JsonNode> byId = new LinkedHashMap<>();
+    Iterables.concat(scopeKeysIn(file), scopeKeys)
+        .forEach(key -> byId.put(key.path("id").asString(""), key));
+    ObjectNode all = (ObjectNode) Json.MAPPER.readTree(response.toJson());
+    all.putArray(SCOPE_KEYS).addAll(byId.values());
+    byte[] json = Json.bytes(all);
+    if (json.length > JoinResponse.MAX_BYTES) {
+      throw new UserMistake(
+          "the backup would be larger than a restore reads: name a new file, or save the scope keys"
+              + " with martlet encryption backup");
+    }
     AtomicFile.writeSecret(file, out -> out.write(json));
     return response;
+  }
+
+  /// @param file is missing, empty, or a backup
+  private static Iterable<JsonNode> scopeKeysIn(Path file) throws IOException {
+    return Files.exists(file)
+        ? Json.MAPPER.readTree(Files.readAllBytes(file)).path(SCOPE_KEYS)
+        : List.of();
   }
 
   private static boolean hasSecretsOf(Path file, JoinResponse response) {

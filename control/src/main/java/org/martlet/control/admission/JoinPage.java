@@ -15,6 +15,7 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.Failures;
+import org.martlet.common.tls.TlsProblem;
 import org.martlet.control.machine.Home;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,7 +31,7 @@ public final class JoinPage {
   private static final Logger LOG = LoggerFactory.getLogger(JoinPage.class);
 
   private final Home home;
-  private final Authority authority;
+  private volatile Authority authority;
   private final ClusterSecret secret;
   private final Optional<JoinSecret> joinSecret;
   private final InstantSource clock;
@@ -50,6 +51,11 @@ public final class JoinPage {
     this.joinSecret = joinSecret;
     this.clock = clock;
     this.admission = BlockingHandlers.on(executor, this::respond);
+  }
+
+  /// Call this when the cluster has got another authority.
+  public void readAuthority() throws TlsProblem {
+    authority = Authority.of(home);
   }
 
   public HttpHandler before(HttpHandler behind) {

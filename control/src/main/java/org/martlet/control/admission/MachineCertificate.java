@@ -91,7 +91,9 @@ public final class MachineCertificate {
       NewCertificate made =
           authority.issue(
               hosts, new NewCertificate.Validity(now.minus(Authority.EARLY), now.plus(LIFE)));
-      home.write(home.certificate().certificate(), made.certificatePem() + made.keyPem());
+      home.write(
+          home.certificate().certificate(),
+          made.certificatePem() + authority.vouchers(home) + made.keyPem());
     }
   }
 

@@ -270,7 +270,8 @@ public final class Home {
     write(file(role), toml.text());
   }
 
-  ManagedToml settings(ConfigRole role) throws IOException {
+  /// A configuration file, which may be missing.
+  public ManagedToml settings(ConfigRole role) throws IOException {
     Path file = file(role);
     return new ManagedToml(Files.exists(file) ? TextFile.read(file, MAX_FILE_BYTES) : HEAD);
   }

@@ -10,6 +10,7 @@ import org.martlet.common.json.Json;
 /// A TOML file in which Martlet and the operator both write. Martlet's lines end with a mark, and
 /// it changes no others: a key without the mark is the operator's.
 public final class ManagedToml {
+  private static final String NOTE = "  # ";
   private static final String MARK = "  # managed";
   private static final Pattern TABLE =
       Pattern.compile("\\s*\\[+\\s*([\\w.\" -]+?)\\s*]+\\s*(#.*)?");
@@ -30,6 +31,46 @@ public final class ManagedToml {
       lines.add(endOfManaged(table), line);
     } else if (isManaged(known)) {
       lines.set(known, line);
+    }
+    return this;
+  }
+
+  /// Sets a key, also if the operator has set it: for a command whose purpose that is.
+  public ManagedToml replace(String table, String key, Object value) {
+    return replace(table, key, value, "");
+  }
+
+  /// @param note a comment for the end of the line, if it is not empty
+  public ManagedToml replace(String table, String key, Object value, String note) {
+    String line = key + " = " + Json.text(value) + (note.isEmpty() ? "" : NOTE + note);
+    int known = find(table, key);
+    if (known < 0) {
+      lines.add(endOfManaged(table), line);
+    } else {
+      lines.set(known, line);
+    }
+    return this;
+  }
+
+  /// Whether the key has a line of its own.
+  public boolean has(String table, String key) {
+    return find(table, key) >= 0;
+  }
+
+  /// The note with which a key was replaced; empty if it has none.
+  public String noteOf(String table, String key) {
+    int known = find(table, key);
+    String line = known < 0 ? "" : lines.get(known);
+    return line.contains(NOTE)
+        ? line.substring(line.lastIndexOf(NOTE) + NOTE.length()).strip()
+        : "";
+  }
+
+  /// Removes a key, also if the operator has set it.
+  public ManagedToml delete(String table, String key) {
+    int known = find(table, key);
+    if (known >= 0) {
+      lines.remove(known);
     }
     return this;
   }

@@ -44,7 +44,8 @@ final class FormatWarnings {
           "an older disk format than the other devices: it refuses encrypted writes"
               + (hasClasses ? " and fragments" : ""),
           Remedy.anywhere(
-              "set format = 5 in cluster.toml for new devices, and raise it", FINALIZE));
+              "raise it; in a cluster made by hand, also set format = 5 in cluster.toml for new devices",
+              FINALIZE));
     }
   }
 }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.change.ApplyCommand;
@@ -116,11 +117,12 @@ class ChangeRemediesIT extends RemedyCase {
   @Cures({NOT_FINALIZED, OLDER_FORMAT})
   void theFormatIsRaised() throws IOException {
     serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "2"));
-    String newest =
-        machine.edit("cluster.toml", text -> text.replaceFirst("format = .*", "format = 2"));
+    UnaryOperator<String> older = text -> text.replaceFirst("format = .*", "format = 2");
+    String newest = machine.edit("cluster.toml", older);
 
     site.await(NOT_FINALIZED).runCommand();
     site.awaitHealth();
+    assertThat(machine.edit("cluster.toml", older)).isEqualTo(newest);
 
     machine.close(machine.disk(2));
     machine.disk(2).mountEmpty();
@@ -128,9 +130,8 @@ class ChangeRemediesIT extends RemedyCase {
         "martlet init-device --cluster %s %s"
             .formatted(machine.etc().resolve("cluster.toml"), machine.disk(2).directory()));
     machine.open(machine.disk(2));
-    Warning warning = site.await(OLDER_FORMAT).says("in cluster.toml for new devices");
-    machine.edit("cluster.toml", text -> newest);
-    warning.runCommand();
+    site.await(OLDER_FORMAT).says("in cluster.toml for new devices").runCommand();
+    assertThat(machine.etc().resolve("cluster.toml")).hasContent(newest);
   }
 
   @Test

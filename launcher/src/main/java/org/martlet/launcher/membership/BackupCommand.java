@@ -3,13 +3,18 @@ package org.martlet.launcher.membership;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.martlet.cli.encryption.ScopeKeyBackup;
 import org.martlet.cli.options.HomeOption;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.admission.Backup;
 import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeEncryption;
+import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Save the cluster's secrets and master keys in a file.",
+      "Save the cluster's secrets, settings and encryption keys in a file.",
       "With the data disks, it is all that martlet cluster restore needs. It has no objects."
     })
 public final class BackupCommand implements Callable<Integer> {
@@ -38,7 +43,12 @@ public final class BackupCommand implements Callable<Integer> {
     Home home = homes.existing();
     PrintWriter out = spec.commandLine().getOut();
     try {
-      JoinResponse saved = Backup.write(home, file);
+      boolean encrypts = !HomeEncryption.of(home).settings().reveal().isEmpty();
+      ScopeKeyBackup keys =
+          encrypts
+              ? ScopeKeyBackup.of(home.clusterFile())
+              : new ScopeKeyBackup(List.of(), Optional.empty());
+      JoinResponse saved = Backup.write(home, file, keys.documents());
       out.println(
           """
           %s has the secrets of this cluster. Whoever has it can read and change all data: encrypt
@@ -51,6 +61,17 @@ public final class BackupCommand implements Callable<Integer> {
             "It has NO master key, since there is no %s: save your key file or key manager, too."
                 .formatted(home.keyFile()));
       }
+      if (!keys.documents().isEmpty()) {
+        out.println(
+            "It has the scope keys of encrypted objects (%d). New accounts get new ones, so repeat this regularly."
+                .formatted(keys.documents().size()));
+      }
+      keys.lack()
+          .ifPresent(
+              why ->
+                  out.println(
+                      "It may LACK scope keys of encrypted objects (%s): repeat this when the cluster is healthy."
+                          .formatted(Sheet.shown(why))));
       out.flush();
       return 0;
     } catch (IOException e) {

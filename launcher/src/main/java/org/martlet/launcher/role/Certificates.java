@@ -58,7 +58,7 @@ public final class Certificates implements AutoCloseable {
   }
 
   /// Reads changed files again.
-  void check() {
+  public void check() {
     servers.forEach(ServerTls::check);
     client.check();
   }

@@ -24,6 +24,7 @@ import org.martlet.control.device.DevicePage;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.log.LogPage;
+import org.martlet.control.rotation.RotationPage;
 import org.martlet.control.witness.ClockWatch;
 
 /// Records the requests by which commands change the cluster, in front of the pages that answer
@@ -62,6 +63,7 @@ final class OperatorAudit {
               OF_ALL.stream(),
               Stream.of(
                   new Route("POST", "/join", "cluster:Join"),
+                  new Route("POST", RotationPage.PATH, "cluster:Rotate"),
                   new Route("POST", BenchPage.DISKS, "bench:Disks"),
                   new Route("POST", BenchPage.LINK, "bench:Link"),
                   new Route("POST", DevicePage.OPEN, "device:Open"),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.admission.JoinPage;
 import org.martlet.control.admission.JoinSecret;
@@ -13,7 +14,8 @@ import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// In the server of a machine in a cluster: keeps its certificate valid, and admits new machines.
+/// In the server of a machine in a cluster: keeps its certificate and its secrets valid, and
+/// admits new machines.
 public final class Admission implements MachineService {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
@@ -27,17 +29,20 @@ public final class Admission implements MachineService {
 
   @Override
   public HttpHandler before(HttpHandler behind, Context context) {
+    BackendSignature signature = context.cluster().signature(context.runtime().clock());
     if (!context.home().hasAuthority()) {
-      return behind;
+      return new SecretKeeper(context.home(), context.runtime(), () -> {}).start(behind, signature);
     }
     try {
-      return new JoinPage(
+      JoinPage page =
+          new JoinPage(
               context.home(),
               context.cluster().secret(),
               JoinSecret.in(System.getenv()),
               context.runtime().clock(),
-              context.runtime().files())
-          .before(behind);
+              context.runtime().files());
+      return new SecretKeeper(context.home(), context.runtime(), page::readAuthority)
+          .start(page.before(behind), signature);
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
