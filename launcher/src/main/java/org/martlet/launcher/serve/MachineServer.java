@@ -7,6 +7,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -85,6 +86,7 @@ public final class MachineServer {
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);
     }
+    unread(home).forEach(warning -> LOG.warn("{}", warning));
     ServerProcess process = process(home).brief();
     (verbose.isOn() ? process : process.quietBut(FirstUserWork.class))
         .auditedIn(home.audit())
@@ -127,8 +129,13 @@ public final class MachineServer {
   /// Checks the files of a home, and the variables.
   void check(Home home, CommandLine command) {
     checkVariables().ifPresent(warning -> command.getErr().println("warning: " + warning));
+    unread(home).forEach(warning -> command.getErr().println("warning: " + warning));
     checkSecrets(home);
     process(home).checkOnly(command);
+  }
+
+  private List<String> unread(Home home) {
+    return new UnreadFiles(Path.of("/"), variables).beside(home);
   }
 
   private static ServerProcess process(Home home) {
