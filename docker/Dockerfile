@@ -45,7 +45,9 @@ COPY storage-service/src storage-service/src
 COPY jobs/src jobs/src
 COPY control/src control/src
 COPY cli/src cli/src
-RUN mvn $MAVEN_FLAGS package
+# For martlet --version and status: --build-arg COMMIT=$(git rev-parse HEAD)
+ARG COMMIT=""
+RUN mvn $MAVEN_FLAGS "-Dmartlet.commit=$COMMIT" package
 
 FROM eclipse-temurin:25-jre AS runtime
 # The id is fixed, so that later images can use the files in existing volumes.
@@ -59,6 +61,7 @@ COPY --from=build /martlet/launcher/target/dist /opt/martlet
 COPY martlet LICENSE /opt/martlet/
 COPY docker/in-image /opt/martlet/docker
 COPY --chown=martlet:martlet etc/*.toml /etc/martlet/
+COPY etc/*.toml /usr/share/martlet/etc/
 # Each cluster needs its own cluster.toml, because the file contains its secret.
 # Only init turns unique names on: a cluster that runs on the image's files must not change with the image.
 RUN rm /etc/martlet/cluster.toml \

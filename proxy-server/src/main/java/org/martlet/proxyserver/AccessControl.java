@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.control.api.ClusterFacts;
 import org.martlet.proxyserver.auth.Authentication;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -13,6 +14,7 @@ import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.manage.Administration;
+import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
@@ -81,7 +83,7 @@ record AccessControl(
         around.clock());
   }
 
-  Administration administration() {
+  Administration administration(ClusterFacts cluster) {
     return Administration.of(
         stored.users(),
         users(),
@@ -90,7 +92,8 @@ record AccessControl(
         stored.removed(),
         sessions.federation()::isExternal,
         authorizer,
-        clock);
+        clock,
+        new ReleaseGuard(cluster::refusal));
   }
 
   /// Martlet's own users.
@@ -135,10 +138,10 @@ record AccessControl(
   }
 
   /// Answers the calls of STS and IAM.
-  QueryEndpoint query(S3Config config) {
+  QueryEndpoint query(S3Config config, ClusterFacts cluster) {
     StsApi sts = new StsApi(temporary, sessions.federation(), sessions.guesses(), authorizer);
     return new QueryEndpoint(
-        List.of(sts, new IamApi(administration())),
+        List.of(sts, new IamApi(administration(cluster))),
         signatures(config),
         authorizer,
         users()::countWrongKey);

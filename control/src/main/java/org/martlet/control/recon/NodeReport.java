@@ -15,6 +15,7 @@ import org.martlet.common.json.OrEmpty;
 /// @param majorities false from releases that read from one replica
 /// @param knownFormat the newest disk format that it knows; 0 from older releases
 /// @param knownLayout the same for the version of the cluster's record
+/// @param generation see `Version`; 0 from older releases
 public record NodeReport(
     String service,
     String version,
@@ -25,6 +26,7 @@ public record NodeReport(
     boolean majorities,
     int knownFormat,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int knownLayout,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int generation,
     List<Disk> disks) {
   public static final String PATH = "/recon/martlet/node";
 

@@ -1,5 +1,6 @@
 package org.martlet.control.recon;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
@@ -11,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.runtime.Version;
 import org.martlet.storageservice.keystore.KeyWatch;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,
@@ -34,6 +37,7 @@ public final class ProxyPage {
   /// @param majorities false from releases that read from one replica
   /// @param continued when the proxy last went on without a majority; null if it has not
   /// @param encryption null while it starts, and from older releases
+  /// @param generation see [Version]; 0 from older releases
   public record Report(
       String instance,
       String version,
@@ -42,7 +46,8 @@ public final class ProxyPage {
       @Nullable ClientFigures clients,
       boolean majorities,
       @Nullable Instant continued,
-      KeyWatch.@Nullable Report encryption) {}
+      KeyWatch.@Nullable Report encryption,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int generation) {}
 
   /// @param registry with the proxy's requests
   /// @param keys empty while the proxy starts
@@ -94,6 +99,7 @@ public final class ProxyPage {
             ClientFigures.of(registry),
             true,
             continued(),
-            keys.get().orElse(null)));
+            keys.get().orElse(null),
+            Version.GENERATION));
   }
 }

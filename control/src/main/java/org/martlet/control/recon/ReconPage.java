@@ -22,6 +22,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.SwiftRecon;
+import org.martlet.common.runtime.Version;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.layout.LayoutFormat;
 import org.slf4j.Logger;
@@ -158,6 +159,7 @@ public final class ReconPage {
         true,
         DeviceIdentity.FORMAT_VERSION,
         LayoutFormat.VERSION,
+        Version.GENERATION,
         all.stream().map(DiskUse::described).toList());
   }
 

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.json.OrEmpty;
+import org.martlet.control.api.Feature;
 import org.martlet.proxyserver.admin.AdminCall;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.admin.Paging;
 import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
+import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.usage.GivenNames;
@@ -22,7 +24,8 @@ import org.martlet.storageservice.remote.Remotes.RemoteCheck;
 import org.martlet.storageservice.remote.Remotes.RemoteInfo;
 
 /// Lets operators name other stores. No response has a secret.
-public record RemoteRequests(Remotes remotes, Remotes.Uses uses, GivenNames names) {
+public record RemoteRequests(
+    Remotes remotes, Remotes.Uses uses, GivenNames names, ReleaseGuard releases) {
   public static final Operation<Paging, None, RemotePage> LIST =
       Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
           .with(Paging.class)
@@ -112,9 +115,13 @@ public record RemoteRequests(Remotes remotes, Remotes.Uses uses, GivenNames name
       throws IOException, InterruptedException {
     String name = call.parameters().remote();
     call.changes(name);
+    RemoteAccess access = call.body();
+    if (access.sessionToken().isPresent() || !access.buckets().isEmpty() || access.virtualHosts()) {
+      releases.require(Feature.REMOTE_OPTIONS);
+    }
     try {
       return remotes
-          .add(name, call.body(), call.parameters().replacing(), uses)
+          .add(name, access, call.parameters().replacing(), uses)
           .orElseThrow(
               () ->
                   new ApiException(

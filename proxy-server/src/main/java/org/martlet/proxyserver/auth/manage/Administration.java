@@ -35,13 +35,14 @@ public record Administration(
       RemovedUsers removed,
       Predicate<String> isExternal,
       Authorizer authorizer,
-      InstantSource clock) {
+      InstantSource clock,
+      ReleaseGuard releases) {
     var rights = new ManagerRights(auth);
     var directory = new AccountDirectory(users, auth, stored, isExternal, rights, clock);
     var guard = new KeyGuard(keys, users::hasKey);
     return new Administration(
         new UserAdministration(users, auth, keys, guard, removed, directory, rights),
-        new GroupAdministration(directory, stored.groups(), users, auth, rights),
+        new GroupAdministration(directory, stored.groups(), users, auth, rights, releases),
         new KeyAdministration(keys, guard, rights, authorizer),
         new PolicyAdministration(directory, stored, rights),
         rights,
