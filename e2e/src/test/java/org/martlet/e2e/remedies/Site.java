@@ -180,6 +180,11 @@ final class Site implements AutoCloseable {
     store("large", LARGE);
   }
 
+  /// After the secret that signed the token has ended.
+  void logInAgain() {
+    Waiting.await("a new token", this::logIn);
+  }
+
   private boolean logIn() {
     try {
       client = SwiftClient.login(machines.getFirst().url(), "main:admin", Machine.SECRET);
