@@ -1,15 +1,19 @@
 package org.martlet.common.model;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A number of bytes as people write it: `512`, `64 KiB`, `1 GiB`; powers of 1024 with the `i`, of
-/// 1000 without.
+/// A number of bytes as people write it: `512`, `64 KiB`, `1.5 GiB`; powers of 1024 with the `i`,
+/// of 1000 without.
 ///
 /// @param bytes 0 or more
 public record ByteSize(long bytes) implements Comparable<ByteSize> {
-  private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\s*(B|[KMGT]i?B)?");
+  private static final Pattern FORM =
+      Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9}(?=\\s*[KMGTPE]))?)\\s*(B|[KMGTPE]i?B)?");
   private static final String UNITS = "KMGT";
 
   public ByteSize {
@@ -30,6 +34,8 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
     return new ByteSize(Math.multiplyExact(n, 1L << 30));
   }
 
+  /// A part of a byte counts as a whole one.
+  ///
   /// @throws IllegalArgumentException with a message that lists the valid forms
   public static ByteSize parse(String text) {
     Matcher match = FORM.matcher(text.strip());
@@ -37,21 +43,15 @@ public record ByteSize(long bytes) implements Comparable<ByteSize> {
       throw new IllegalArgumentException(
           "not a size: \"" + text + "\"; write e.g. 65536, \"64 KiB\" or \"1 GiB\"");
     }
-    long number = Long.parseLong(match.group(1));
-    String unit = match.group(2);
-    if (unit == null || unit.equals("B")) {
-      return new ByteSize(number);
-    }
-    long base = unit.length() == 3 ? 1024 : 1000;
-    for (int i = UNITS.indexOf(unit.charAt(0)); i >= 0; i--) {
-      number = multiply(number, base, text);
-    }
-    return new ByteSize(number);
-  }
-
-  private static long multiply(long number, long base, String text) {
+    String unit = Objects.requireNonNullElse(match.group(2), "B");
+    BigDecimal factor =
+        BigDecimal.valueOf(unit.length() == 3 ? 1024 : 1000).pow("BKMGTPE".indexOf(unit.charAt(0)));
     try {
-      return Math.multiplyExact(number, base);
+      return new ByteSize(
+          new BigDecimal(match.group(1))
+              .multiply(factor)
+              .setScale(0, RoundingMode.CEILING)
+              .longValueExact());
     } catch (ArithmeticException e) {
       throw new IllegalArgumentException("size is too large: \"" + text + "\"", e);
     }

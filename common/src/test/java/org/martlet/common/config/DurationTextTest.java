@@ -29,10 +29,22 @@ class DurationTextTest {
 
   @Example
   void refusesOtherForms() {
-    for (String text : new String[] {"", "10", "-1 s", "1.5 s", "1 week", "5 m", "1 s 5 ms"}) {
+    for (String text :
+        new String[] {
+          "", "10", "-1 s", "1,5 s", "1 month", "5 M", "5 ms 1 s", "1h1h", "1h30", "1 h later"
+        }) {
       assertThatThrownBy(() -> DurationText.parse(text))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("not a duration");
     }
+  }
+
+  @Example
+  void readsSeveralUnitsAndTheirNames() {
+    for (String text : new String[] {"90m", "1h30m", "1 h 30 min", "1.5 hours", "5400 seconds"}) {
+      assertThat(DurationText.parse(text)).as(text).isEqualTo(Duration.ofMinutes(90));
+    }
+    assertThat(DurationText.parse("1w")).isEqualTo(Duration.ofDays(7));
+    assertThat(DurationText.parse("999999999999 w")).isEqualTo(Duration.ofDays(6_999_999_999_993L));
   }
 }

@@ -19,6 +19,8 @@ class ByteSizeTest {
     "64KB,64000",
     "1 GiB,1073741824",
     "2 TiB,2199023255552",
+    "1.5 MiB,1572864",
+    "1.0 PiB,1125899906842624",
     "7 B,7"
   })
   void readsSizesAsPeopleWriteThem(String text, long bytes) {
@@ -30,7 +32,10 @@ class ByteSizeTest {
       strings = {
         "",
         "-1",
-        "1.5 MiB",
+        "1.5",
+        "1.5 B",
+        "1,5 MiB",
+        "8 EiB",
         "1 XB",
         "KiB",
         "99999999999999999999",
