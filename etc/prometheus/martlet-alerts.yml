@@ -231,7 +231,7 @@ groups:
           severity: warning
         annotations:
           summary: "Replication is paused on {{ $labels.instance }}"
-          description: "Somebody paused it more than an hour ago. To continue, run `martlet replication resume`."
+          description: "Somebody paused it more than an hour ago. To continue, run `martlet repair resume`."
           runbook_url: docs/run/alerts.md#martletreplicationpaused
 
       - alert: MartletDataLost

@@ -187,7 +187,7 @@ class UpIT {
 
   @Test
   void helpNamesEveryCommand() {
-    try (MartletProcess help = MartletProcess.start("--help")) {
+    try (MartletProcess help = MartletProcess.start("help", "all")) {
       assertThat(help.exitCode()).isZero();
       assertThat(help.output())
           .contains(

@@ -1,6 +1,7 @@
 package org.martlet.launcher;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.martlet.control.operator.Sheet;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,14 +19,14 @@ record CommandGroup(String heading, List<Object> commands) {
     return command.getClass().getAnnotation(Command.class).name();
   }
 
-  /// The heading, and a line for each command.
+  /// The heading, and a line for each chosen command; nothing if there is no such line.
   ///
   /// @param help of the command that has them all
-  String listed(Help help) {
-    StringBuilder text = new StringBuilder("%n%s:%n".formatted(heading));
+  String listed(Help help, Predicate<String> which) {
+    StringBuilder text = new StringBuilder();
     for (Object command : commands) {
       CommandLine known = help.commandSpec().subcommands().get(name(command));
-      if (known != null) {
+      if (known != null && !isHidden(known) && which.test(known.getCommandName())) {
         String name = "  " + known.getCommandName();
         text.append(
             Sheet.wrapped(
@@ -34,11 +35,16 @@ record CommandGroup(String heading, List<Object> commands) {
                 " ".repeat(INDENT)));
       }
     }
-    return text.toString();
+    return text.isEmpty() ? "" : "%n%s:%n%s".formatted(heading, text);
+  }
+
+  /// Former names are hidden: they work, but nothing lists or proposes them.
+  static boolean isHidden(CommandLine command) {
+    return command.getCommandSpec().usageMessage().hidden();
   }
 
   /// The description up to its first full stop or colon.
-  private static String summary(CommandLine command) {
+  static String summary(CommandLine command) {
     return command.getCommandSpec().usageMessage().description()[0].split("[.:]( |$)", 2)[0];
   }
 }

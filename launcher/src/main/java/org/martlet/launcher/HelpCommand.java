@@ -3,24 +3,27 @@ package org.martlet.launcher;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// `martlet help`: the same as `--help`, for commands at any depth.
 @Command(
     name = "help",
     mixinStandardHelpOptions = true,
     description = "Show the options and arguments of a command.")
-final class HelpCommand implements Runnable {
-  @Parameters(paramLabel = "COMMAND", description = "For example: status, or ring push.")
+final class HelpCommand extends AboutCommands implements Runnable {
+  @Parameters(
+      paramLabel = "COMMAND",
+      description = "For example: status, or ring push. The word all lists all commands.")
   private List<String> words = List.of();
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override
   public void run() {
-    CommandLine command = spec.root().commandLine();
+    CommandLine command = root();
+    if (words.equals(List.of("all"))) {
+      Martlet.listInHelp(command, any -> true);
+      command.usage(out());
+      return;
+    }
     for (String word : words) {
       CommandLine below = command.getSubcommands().get(word);
       if (below == null) {
@@ -28,6 +31,6 @@ final class HelpCommand implements Runnable {
       }
       command = below;
     }
-    command.usage(spec.commandLine().getOut());
+    command.usage(out());
   }
 }

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.security.Security;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.cli.bench.BenchCommand;
 import org.martlet.cli.declare.ApplyFileCommand;
@@ -76,7 +78,12 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true,
     versionProvider = Martlet.VersionLine.class,
-    footer = {"", "Try it: martlet up", "More about a command: martlet help COMMAND"})
+    footer = {
+      "",
+      "Try it: martlet up",
+      "More about a command: martlet help COMMAND",
+      "All commands: martlet help all"
+    })
 public final class Martlet implements Runnable {
   private static final int USAGE_WIDTH = 100;
   private static final int EXIT_MISTAKE = 1;
@@ -84,6 +91,29 @@ public final class Martlet implements Runnable {
   /// The process found that its own state is broken, and stopped at once. After a restart, it
   /// recovers as after a crash.
   private static final int EXIT_BROKEN = 70;
+
+  /// The commands that `martlet --help` lists: at most twenty.
+  private static final Set<String> FIRST_PAGE =
+      Set.of(
+          "up",
+          "serve",
+          "cluster",
+          "disk",
+          "users",
+          "groups",
+          "keys",
+          "policies",
+          "apply",
+          "remote",
+          "import",
+          "restore",
+          "mirror",
+          "quota",
+          "status",
+          "log",
+          "jobs",
+          "fsck",
+          "repair");
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -114,19 +144,25 @@ public final class Martlet implements Runnable {
 
   static CommandLine commandLine(String... arguments) {
     CommandLine command = new CommandLine(new Martlet());
-    List<CommandGroup> groups = groups();
-    wanted(groups, arguments).forEach(command::addSubcommand);
-    command
-        .getHelpSectionMap()
-        .put(
-            UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-            help -> groups.stream().map(group -> group.listed(help)).collect(Collectors.joining()));
+    wanted(groups(), arguments).forEach(command::addSubcommand);
+    listInHelp(command, FIRST_PAGE::contains);
     command.setParameterExceptionHandler(
         new UnknownCommands(command.getParameterExceptionHandler()));
     command.setUsageHelpWidth(USAGE_WIDTH);
     command.setCaseInsensitiveEnumValuesAllowed(true);
     command.setExecutionExceptionHandler(Martlet::report);
     return command;
+  }
+
+  /// Chooses by their names which commands the help lists.
+  static void listInHelp(CommandLine root, Predicate<String> which) {
+    root.getHelpSectionMap()
+        .put(
+            UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+            help ->
+                groups().stream()
+                    .map(group -> group.listed(help, which))
+                    .collect(Collectors.joining()));
   }
 
   /// The command that the first argument names, or all of them if it names none. Reading how each
@@ -138,7 +174,7 @@ public final class Martlet implements Runnable {
     List<Object> all = groups.stream().flatMap(group -> group.commands().stream()).toList();
     List<Object> named =
         all.stream()
-            .filter(command -> !(command instanceof HelpCommand))
+            .filter(command -> !(command instanceof AboutCommands))
             .filter(
                 command -> arguments.length > 0 && CommandGroup.name(command).equals(arguments[0]))
             .toList();
@@ -179,13 +215,13 @@ public final class Martlet implements Runnable {
             new WhereCommand(),
             new DeviceInfoCommand(),
             new ObjectInfoCommand(),
-            new BenchCommand(),
-            new HelpCommand()),
+            new BenchCommand()),
         CommandGroup.of(
             "Maintain",
             new JobsCommand(),
             new FsckCommand(Platform.system()),
             new ReplicationCommand(),
+            new ReplicationCommand.FormerName(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
             new ConfirmClockCommand(),
@@ -205,7 +241,9 @@ public final class Martlet implements Runnable {
             new InitDeviceCommand(),
             new RingBuilderCommand(),
             new RingCommand(),
-            new GetNodesCommand()));
+            new GetNodesCommand()),
+        CommandGroup.of(
+            "Get help", new HelpCommand(), new CompletionCommand(), new ManPagesCommand()));
   }
 
   /// For a mistake of the user, or a file that cannot be used, prints only a message. Anything else

@@ -34,8 +34,12 @@ record UnknownCommands(IParameterExceptionHandler others) implements IParameterE
     }
     PrintWriter err = mistake.getCommandLine().getErr();
     err.printf(
-        "martlet: %s%s \"%s --help\" lists all.%n",
-        Sheet.shown(problem), advice.map(" "::concat).orElse(""), name);
+        "martlet: %s%s \"%s\" lists all.%n",
+        Sheet.shown(problem),
+        advice.map(" "::concat).orElse(""),
+        parent.parent() == null && !unmatched.isUnknownOption()
+            ? "martlet help all"
+            : name + " --help");
     err.flush();
     return parent.exitCodeOnInvalidInput();
   }

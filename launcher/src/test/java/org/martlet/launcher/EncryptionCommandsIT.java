@@ -197,10 +197,11 @@ class EncryptionCommandsIT {
   void onlyAnOperatorWhoNamesWhatExistsEncryptsStoredObjects() throws Exception {
     assertThat(run(1, "encryption encrypt --account AUTH_nobody"))
         .contains("no account AUTH_nobody");
+    assertThat(run(1, "encryption encrypt --bucket nobody/b")).contains("AUTH_nobody");
     assertThat(run(1, "encryption encrypt --account .encryption")).contains("a tenant's account");
     assertThat(run(1, "encryption encrypt --account=")).contains("account is empty");
     assertThat(run(1, "encryption encrypt --all --bytes-per-second 1KiB")).contains("1 MiB");
-    assertThat(run(2, "encryption encrypt --all --bucket b")).contains("needs --account");
+    assertThat(run(2, "encryption encrypt --all --bucket b")).contains("only one of");
     String owner =
         send("GET", "/auth/v1.0", "", "X-Auth-User", "ops:owner", "X-Auth-Key", "testing")
             .headers()

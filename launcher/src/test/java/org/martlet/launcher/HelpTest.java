@@ -41,11 +41,12 @@ class HelpTest {
 
   @Test
   void commandsAreListedInGroups() {
-    String help = martlet.getUsageMessage(Ansi.OFF);
+    String help = printed(0, "help", "all");
     assertThat(help)
         .contains("S3", "console")
         .containsSubsequence("Start:", "  up ", "Inspect:", "  status ");
     assertThat(martlet.getSubcommands().keySet())
+        .filteredOn(name -> !CommandGroup.isHidden(martlet.getSubcommands().get(name)))
         .allMatch(name -> help.contains("\n  " + name + " "));
     assertThat(help.lines()).allMatch(line -> line.length() <= 100);
     assertThat(usage("ring")).contains("Commands:", "  push ").doesNotContain("Inspect:");
@@ -73,7 +74,7 @@ class HelpTest {
         "policy | policies",
         "start | serve",
         "STATUS | status",
-        "repl | replication",
+        "repa | repair",
         "invite | cluster invite",
         "users add | create",
         "users rm | remove",
@@ -88,10 +89,19 @@ class HelpTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"buckets", "admin", "heal", "cp", "users freeze", "ring shove", "status --clean"})
+      strings = {
+        "buckets",
+        "admin",
+        "heal",
+        "repl",
+        "cp",
+        "users freeze",
+        "ring shove",
+        "status --clean"
+      })
   void aFarWordIsNotProposed(String line) {
     assertThat(printed(2, line.split(" ")))
-        .contains("--help\" lists all.")
+        .containsPattern("(help all|--help)\" lists all\\.")
         .doesNotContain("Did you mean", "Possible solutions");
   }
 

@@ -14,6 +14,7 @@ import org.martlet.cli.bench.BenchReport.DiskRow;
 import org.martlet.cli.bench.BenchReport.LinkRow;
 import org.martlet.cli.bench.BenchReport.Load;
 import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.ProxyAddress;
 import org.martlet.cli.user.UserApi;
@@ -71,8 +72,9 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
-      paramLabel = "N",
-      description = "The time for each of the eight measurements, from 1 to 20; 5.")
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
+      description = "The time for each of the eight measurements, from 1 to 20 s; 5 s.")
   private int seconds = 5;
 
   @Option(

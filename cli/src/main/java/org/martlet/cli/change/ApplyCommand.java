@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.terminal.Confirmation;
 import org.martlet.cli.terminal.LastCopy;
 import org.martlet.common.json.Json;
@@ -75,7 +76,8 @@ public final class ApplyCommand extends PortableCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
       description = "Stop waiting after this time; default: never.")
   private @Nullable Integer timeout;
 

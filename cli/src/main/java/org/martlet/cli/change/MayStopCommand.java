@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.options.Numbers;
 import org.martlet.common.json.Json;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -56,7 +57,8 @@ public final class MayStopCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
       description = "Stop waiting after this time, with exit code 1; default: never.")
   private @Nullable Integer timeout;
 

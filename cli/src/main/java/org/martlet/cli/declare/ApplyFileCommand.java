@@ -42,7 +42,7 @@ public final class ApplyFileCommand extends PlanCommand {
 
   @Option(
       names = "--wait",
-      paramLabel = "TIME",
+      paramLabel = "DURATION",
       description = "Try again for this long while the cluster does not answer, e.g. \"5 min\".")
   private String wait = "0 s";
 

@@ -1,15 +1,12 @@
 package org.martlet.cli.declare;
 
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.common.config.ConfigTable;
+import org.martlet.control.operator.TimeText;
 import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.keys.AccessKey;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
@@ -56,12 +53,8 @@ record KeyProperties(
       return Optional.empty();
     }
     try {
-      Instant end =
-          text.length() <= "2030-01-31".length()
-              ? LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant()
-              : OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
-      return Optional.of(end.truncatedTo(ChronoUnit.SECONDS));
-    } catch (DateTimeException e) {
+      return Optional.of(TimeText.parse(text).truncatedTo(ChronoUnit.SECONDS));
+    } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "expected a day such as 2030-01-31, a moment with its zone such as 2030-01-31T12:00:00Z, or \"never\"",
           e);

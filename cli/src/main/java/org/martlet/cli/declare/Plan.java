@@ -12,7 +12,9 @@ import java.util.Optional;
 import org.martlet.cli.user.PolicyApi;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The steps that make the cluster what a file says, in their order.
 ///
@@ -68,6 +70,16 @@ final class Plan {
       Action action) {
     private String title() {
       return Sheet.shown(subject + (setting.isEmpty() ? "" : ": " + setting));
+    }
+
+    ObjectNode json(boolean isDone) {
+      ObjectNode json = Json.MAPPER.createObjectNode().put("subject", subject());
+      json.put("change", setting().isEmpty() ? "create" : "set");
+      json.put("setting", setting().isEmpty() ? null : setting())
+          .put("line", line() == NO_LINE ? null : line());
+      before().forEach(json.putArray("before")::add);
+      after().forEach(json.putArray("after")::add);
+      return json.put("done", isDone);
     }
 
     void print(PrintWriter out) {

@@ -5,10 +5,8 @@ import java.util.List;
 import org.martlet.cli.declare.Plan.Step;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.UserApi.Refused;
-import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import picocli.CommandLine.Option;
-import tools.jackson.databind.node.ObjectNode;
 
 /// A command that makes a [Plan], and then takes and prints its steps.
 abstract class PlanCommand extends ApiCommand {
@@ -52,13 +50,7 @@ abstract class PlanCommand extends ApiCommand {
 
   private void print(Step step, PrintWriter out) {
     if (json) {
-      ObjectNode line = Json.MAPPER.createObjectNode().put("subject", step.subject());
-      line.put("change", step.setting().isEmpty() ? "create" : "set");
-      line.put("setting", step.setting().isEmpty() ? null : step.setting())
-          .put("line", step.line() == Plan.NO_LINE ? null : step.line());
-      step.before().forEach(line.putArray("before")::add);
-      step.after().forEach(line.putArray("after")::add);
-      out.println(line.put("done", !dryRun));
+      out.println(step.json(!dryRun));
     } else {
       step.print(out);
     }

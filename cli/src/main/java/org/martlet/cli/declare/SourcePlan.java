@@ -14,6 +14,7 @@ import org.martlet.cli.minio.IamExport;
 import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.TempAuthUser;
@@ -272,9 +273,14 @@ public final class SourcePlan {
   }
 
   /// Prints the changes, and then what cannot come along.
-  public void show(PrintWriter out, PrintWriter err) {
-    plan.steps().forEach(step -> step.print(out));
-    summary.forEach(line -> out.println(Sheet.shown(line)));
+  public void show(boolean json, PrintWriter out, PrintWriter err) {
+    if (json) {
+      plan.steps().forEach(step -> out.println(step.json(false)));
+      pairs.forEach(pair -> out.println(Json.text(pair)));
+    } else {
+      plan.steps().forEach(step -> step.print(out));
+    }
+    summary.forEach(line -> (json ? err : out).println(Sheet.shown(line)));
     out.flush();
     plan.warnings().forEach(warning -> err.println("martlet: warning: " + Sheet.shown(warning)));
     err.flush();

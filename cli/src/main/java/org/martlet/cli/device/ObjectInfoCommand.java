@@ -42,17 +42,21 @@ public final class ObjectInfoCommand extends InfoCommand {
   private String name = "";
 
   @Option(
-      names = "--policy",
-      paramLabel = "N",
-      defaultValue = "0",
-      description = "Index of the bucket's storage policy; default: ${DEFAULT-VALUE}.")
+      names = "--policy-index",
+      paramLabel = "INDEX",
+      description = "Index of the bucket's storage policy; default: 0.")
   private int policyIndex;
+
+  @Option(names = "--policy", hidden = true)
+  void formerName(int given) {
+    policyIndex = given;
+  }
 
   @Option(
       names = "--fragment",
       paramLabel = "BODY-INDEX",
       description =
-          "Show a fragment instead of the record: the body's id as martlet where shows it, a dash, and the index. --policy then is that of the body.")
+          "Show a fragment instead of the record: the body's id as martlet where shows it, a dash, and the index. --policy-index then is that of the body.")
   private @Nullable String fragment;
 
   @Override

@@ -5,7 +5,10 @@ import java.io.PrintWriter;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.move.JobReport;
+import org.martlet.cli.options.GivenBucket;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
@@ -49,8 +52,8 @@ final class EncryptCommand extends ApiCommand {
 
   @Option(
       names = "--bucket",
-      paramLabel = "BUCKET",
-      description = "Only this bucket of the account.")
+      paramLabel = GivenBucket.LABEL,
+      description = "The same for one bucket.")
   private @Nullable String bucket;
 
   @Option(
@@ -61,6 +64,7 @@ final class EncryptCommand extends ApiCommand {
 
   @Option(
       names = "--objects-per-second",
+      converter = Numbers.Count.class,
       paramLabel = "N",
       description = "The same in objects; default: " + OBJECTS + ".")
   private @Nullable Long objects;
@@ -70,6 +74,9 @@ final class EncryptCommand extends ApiCommand {
 
   @Option(names = "--wait", description = "Show the progress until the job ends.")
   private boolean waits;
+
+  @Option(names = "--json", description = "Print the job as one JSON object.")
+  private boolean json;
 
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
@@ -88,11 +95,11 @@ final class EncryptCommand extends ApiCommand {
       }
       AccountNames accounts = StorageAccounts.ifTold(proxy);
       if (waits) {
-        job = job.awaitEnd(proxy, BackfillRequests.SHOW, None.NONE, accounts, out);
+        job = job.awaitEnd(proxy, BackfillRequests.SHOW, None.NONE, accounts, json ? err() : out);
       }
-      out.print(job.addTo(new Sheet(), accounts));
+      out.print(json ? job.fields() + "\n" : job.addTo(new Sheet(), accounts));
       out.flush();
-      conclude(job, out);
+      conclude(job, json ? err() : out);
     }
   }
 
@@ -110,24 +117,25 @@ final class EncryptCommand extends ApiCommand {
   }
 
   private BackfillRequests.Start start(UserApi proxy, long bytes) throws UserApi.Refused {
+    GivenBucket name = bucket == null ? null : GivenBucket.parse(bucket, account);
+    String whose = name == null ? account : new DefaultAccount(proxy).of(name);
     return new BackfillRequests.Start(
-        bucket,
+        name == null ? null : name.bucket(),
         bytes,
         objects == null ? OBJECTS : objects,
-        account == null ? null : StorageAccounts.named(proxy, account));
+        whose == null ? null : StorageAccounts.named(proxy, whose));
   }
 
   /// Checks the options; empty if no job is to start.
   private OptionalLong bytesPerSecond() {
-    if (Booleans.countTrue(all, account != null, stops) > 1) {
-      throw new UserMistake("give only one of --all, --account and --stop");
+    boolean isNamed = account != null || bucket != null;
+    if (Booleans.countTrue(all, isNamed, stops) > 1) {
+      throw new UserMistake("give only one of --all, --account or --bucket, and --stop");
     }
-    if (bucket != null && account == null) {
-      throw new UserMistake("--bucket needs --account");
-    }
-    if (!all && account == null) {
+    if (!all && !isNamed) {
       if (rate != null || objects != null) {
-        throw new UserMistake("a budget needs --all or --account, also for a job that is running");
+        throw new UserMistake(
+            "a budget needs --all, --account or --bucket, also for a job that is running");
       }
       return OptionalLong.empty();
     }

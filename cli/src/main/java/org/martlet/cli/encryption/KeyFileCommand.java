@@ -1,6 +1,7 @@
 package org.martlet.cli.encryption;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,11 +9,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.keymanager.KeyFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -54,20 +57,32 @@ final class KeyFileCommand implements Callable<Integer> {
       description = "The key to add, rotate or activate; without it, the key default.")
   private @Nullable String name;
 
+  @Option(names = "--json", description = "Print one JSON object per line, one for each version.")
+  private boolean json;
+
+  private record Listed(String key, int version, String use, String fingerprint) {}
+
   @Override
   public Integer call() throws IOException {
     if (name != null && (action == Action.CREATE || action == Action.LIST)) {
       throw new UserMistake("only add, rotate and activate take the name of a key");
     }
     String advice = act(Objects.requireNonNullElse(name, KeyFile.DEFAULT_KEY));
+    StringBuilder lines = new StringBuilder();
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("key", "version", "use", "fingerprint"));
     for (KeyFile.Version version : KeyFile.versions(file)) {
       String use = version.use().name().toLowerCase(Locale.ROOT);
       rows.add(
           List.of(version.key(), Integer.toString(version.number()), use, version.fingerprint()));
+      lines
+          .append(
+              Json.text(new Listed(version.key(), version.number(), use, version.fingerprint())))
+          .append('\n');
     }
-    spec.commandLine().getOut().append(new Sheet().table(rows).toString()).append(advice).flush();
+    PrintWriter out = spec.commandLine().getOut();
+    out.append(json ? lines : new Sheet().table(rows).toString()).flush();
+    (json ? spec.commandLine().getErr() : out).append(advice).flush();
     return 0;
   }
 

@@ -1,6 +1,7 @@
 package org.martlet.cli.imports;
 
 import java.util.Optional;
+import org.martlet.cli.options.Numbers;
 import org.martlet.common.model.ByteSize;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.jobs.imports.Limits;
@@ -20,7 +21,11 @@ final class LimitOptions {
       description = "For the whole cluster, such as 64MiB; at first 0, which is no limit.")
   private Optional<String> bytes = Optional.empty();
 
-  @Option(names = "--objects-per-second", paramLabel = "N", description = "The same in objects.")
+  @Option(
+      names = "--objects-per-second",
+      converter = Numbers.Count.class,
+      paramLabel = "N",
+      description = "The same in objects.")
   private Optional<Long> objects = Optional.empty();
 
   Limits.LimitChange checked() {

@@ -30,6 +30,11 @@ abstract class OpenCommand extends ImportSubcommand {
   private boolean dryRun;
 
   @Option(
+      names = "--json",
+      description = "With --dry-run: print a line of JSON for each change and each bucket.")
+  private boolean json;
+
+  @Option(
       names = {"-y", "--yes"},
       description = "Do not ask.")
   private boolean yes;
@@ -37,6 +42,10 @@ abstract class OpenCommand extends ImportSubcommand {
   /// @return the buckets; empty if none was opened, or is to be repaired
   final Optional<Selection> open(ImportApi api, boolean attach, boolean removes, PrintWriter out)
       throws Refused {
+    if (json && !dryRun) {
+      throw new UserMistake(
+          "--json goes with --dry-run; 'martlet import status --json' has the progress");
+    }
     SourcePlan plan = SourcePlan.read(api.proxy(), api.remote(), options);
     List<SourcePlan.Pair> ended = attach ? List.of() : plan.ended();
     List<Selection> each =
@@ -47,7 +56,7 @@ abstract class OpenCommand extends ImportSubcommand {
     if (removes && all.isPresent()) {
       mustReachNoOther(api, all.get(), Set.copyOf(each));
     }
-    plan.show(out, err());
+    plan.show(json, out, err());
     out.flush();
     err().flush();
     if (dryRun) {

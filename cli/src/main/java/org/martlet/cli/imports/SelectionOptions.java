@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
@@ -21,7 +22,7 @@ final class SelectionOptions {
 
   @Option(
       names = "--bucket",
-      paramLabel = "NAME",
+      paramLabel = GivenBucket.LABEL,
       description = "Only this bucket; can be repeated. Default: all that are open.")
   private List<String> buckets = new ArrayList<>();
 
@@ -30,7 +31,19 @@ final class SelectionOptions {
     if (account.filter(String::isEmpty).isPresent()) {
       throw new UserMistake("--account is empty");
     }
-    Set<String> unknown = new TreeSet<>(buckets);
+    List<GivenBucket> names =
+        buckets.stream().map(text -> GivenBucket.parse(text, account.orElse(null))).toList();
+    if (names.stream().map(GivenBucket::account).distinct().count() > 1) {
+      throw new UserMistake("name the same account for each --bucket, or none");
+    }
+    String whose =
+        names.stream()
+            .flatMap(name -> name.account().stream())
+            .findFirst()
+            .or(() -> account)
+            .orElse("");
+    List<String> plain = names.stream().map(GivenBucket::bucket).toList();
+    Set<String> unknown = new TreeSet<>(plain);
     if (!unknown.isEmpty()) {
       api.buckets().forEach(open -> unknown.remove(open.names().bucket()));
     }
@@ -40,6 +53,6 @@ final class SelectionOptions {
           Sheet.shown(
               "Not being imported from " + api.remote() + ": " + String.join(", ", unknown)));
     }
-    return new Selection(account.orElse(""), buckets);
+    return new Selection(whose, plain);
   }
 }

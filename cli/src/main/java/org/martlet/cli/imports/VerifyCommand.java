@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.martlet.cli.user.UserApi.Refused;
+import org.martlet.common.json.Json;
 import org.martlet.jobs.imports.ImportStatus;
+import org.martlet.proxyserver.jobs.ImportRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,12 +34,19 @@ final class VerifyCommand extends ImportSubcommand {
           "For the result and the problems, as lines of JSON; default: import-REMOTE-PASS.jsonl.")
   private Optional<Path> report = Optional.empty();
 
+  @Option(names = "--json", description = "Print one JSON object, as import status does.")
+  private boolean json;
+
   @Override
   void run(ImportApi api, PrintWriter out) throws Refused {
+    PrintWriter told = json ? err() : out;
     ImportStatus status =
-        api.awaitEnd(api.verify(buckets.checked(api), limits.checked(), bytes), out);
-    out.print(ImportSheet.of(status));
-    api.report(status, report, out);
+        api.awaitEnd(api.verify(buckets.checked(api), limits.checked(), bytes), told);
+    out.print(
+        json
+            ? Json.text(new ImportRequests.ImportState(Optional.of(status))) + "\n"
+            : ImportSheet.of(status));
+    api.report(status, report, told);
     out.flush();
     api.mustBeComplete(status);
   }

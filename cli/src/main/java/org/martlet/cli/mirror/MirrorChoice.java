@@ -2,6 +2,7 @@ package org.martlet.cli.mirror;
 
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.mirror.MirrorStatus;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /// The arguments that name one mirror.
 final class MirrorChoice {
-  @Parameters(paramLabel = "BUCKET", description = MirrorSubcommand.BUCKET)
+  @Parameters(paramLabel = GivenBucket.LABEL, description = MirrorSubcommand.BUCKET)
   private String bucket = "";
 
   @Option(

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import org.martlet.cli.options.CommandGroup;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
@@ -123,7 +124,7 @@ public final class MirrorCommand extends CommandGroup {
       },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Dismiss extends MirrorSubcommand {
-    @Parameters(paramLabel = "BUCKET", description = BUCKET)
+    @Parameters(paramLabel = GivenBucket.LABEL, description = BUCKET)
     private String bucket = "";
 
     @Option(
@@ -163,7 +164,7 @@ public final class MirrorCommand extends CommandGroup {
       },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class AcceptRemovals extends MirrorSubcommand {
-    @Parameters(paramLabel = "BUCKET", description = BUCKET)
+    @Parameters(paramLabel = GivenBucket.LABEL, description = BUCKET)
     private String bucket = "";
 
     @Option(names = "--off", description = "Refuse that again.")

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.json.Json;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0 shown; 1 refused, or with --wait, a mirror cannot get in sync; 2 the command line is wrong, or no answer."
     })
 final class MirrorStatusCommand extends MirrorSubcommand {
-  @Parameters(paramLabel = "BUCKET", arity = "0..1", description = BUCKET)
+  @Parameters(paramLabel = GivenBucket.LABEL, arity = "0..1", description = BUCKET)
   private Optional<String> bucket = Optional.empty();
 
   @Option(names = "--wait", description = "Wait until all is sent, or a mirror cannot go on.")

@@ -3,13 +3,13 @@ package org.martlet.cli.mirror;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.PrintWriter;
 import java.time.Duration;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.terminal.Confirmation;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.Sheet;
-import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.jobs.MirrorRequests.MirroredBucket;
 import picocli.CommandLine.Mixin;
 
@@ -33,12 +33,8 @@ abstract class MirrorSubcommand extends ApiCommand {
   }
 
   static MirroredBucket parse(String bucket) {
-    if (!bucket.matches("([^/]+/)?[^/]+")) {
-      throw new UserMistake("name a bucket as ACCOUNT/BUCKET, or as BUCKET for the account main");
-    }
-    int slash = bucket.indexOf('/');
-    return new MirroredBucket(
-        slash < 0 ? "main" : bucket.substring(0, slash), bucket.substring(slash + 1));
+    GivenBucket name = GivenBucket.parse(bucket);
+    return new MirroredBucket(name.account().orElse(GivenBucket.FIRST_ACCOUNT), name.bucket());
   }
 
   static void confirm(boolean yes, PrintWriter out, String consequence) {

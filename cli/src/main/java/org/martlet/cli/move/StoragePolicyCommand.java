@@ -5,10 +5,14 @@ import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.GivenBucket;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.operator.Sheet;
@@ -38,10 +42,13 @@ public final class StoragePolicyCommand extends ApiCommand {
 
   @Mixin private NamedLogin login = new NamedLogin();
 
-  @Option(names = "--account", paramLabel = "ACCOUNT", description = "Such as main.")
+  @Option(
+      names = "--account",
+      paramLabel = "ACCOUNT",
+      description = "The bucket's; default: yours, or the only one.")
   private @Nullable String account;
 
-  @Option(names = "--bucket", paramLabel = "BUCKET", description = "A bucket of the account.")
+  @Option(names = "--bucket", paramLabel = GivenBucket.LABEL, description = "Such as main/photos.")
   private @Nullable String bucket;
 
   @Option(
@@ -66,6 +73,7 @@ public final class StoragePolicyCommand extends ApiCommand {
 
   @Option(
       names = "--objects-per-second",
+      converter = Numbers.Count.class,
       paramLabel = "N",
       description = "The same in objects; at first 200.")
   private @Nullable Long objects;
@@ -73,17 +81,23 @@ public final class StoragePolicyCommand extends ApiCommand {
   @Option(names = "--wait", description = "Show the progress until the job ends.")
   private boolean waits;
 
+  @Option(names = "--json", description = "Print one JSON object per line, one for each job.")
+  private boolean json;
+
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
     Optional<MoveRequests.Start> order = order();
     try (UserApi proxy = login.open()) {
       AccountNames accounts = StorageAccounts.ifTold(proxy);
-      if (account == null || bucket == null) {
+      if (bucket == null) {
         list(proxy, accounts, out);
         return;
       }
-      var named = new MoveRequests.Bucket(StorageAccounts.named(proxy, account), bucket);
-      var search = new MoveRequests.Search(named.account(), bucket, "");
+      GivenBucket name = GivenBucket.parse(bucket, account);
+      var named =
+          new MoveRequests.Bucket(
+              StorageAccounts.named(proxy, new DefaultAccount(proxy).of(name)), name.bucket());
+      var search = new MoveRequests.Search(named.account(), name.bucket(), "");
       JobReport job =
           order.isPresent()
               ? KIND.ask(proxy, MoveRequests.START, named, order.get())
@@ -91,10 +105,13 @@ public final class StoragePolicyCommand extends ApiCommand {
                   ? KIND.ask(proxy, MoveRequests.STOP, named, None.NONE)
                   : KIND.ask(proxy, MoveRequests.SHOW, search, None.NONE);
       if (waits) {
-        job = job.awaitEnd(proxy, MoveRequests.SHOW, search, accounts, out);
+        job = job.awaitEnd(proxy, MoveRequests.SHOW, search, accounts, json ? err() : out);
       }
       String present = Objects.requireNonNullElse(job.head().policy(), "");
-      out.print(job.addTo(new Sheet().section("Storage policy").line(present), accounts));
+      out.print(
+          json
+              ? job.fields() + "\n"
+              : job.addTo(new Sheet().section("Storage policy").line(present), accounts));
       if (job.is("done") && job.failed() > 0) {
         throw new UserApi.Refused(
             409,
@@ -106,8 +123,7 @@ public final class StoragePolicyCommand extends ApiCommand {
     }
   }
 
-  private static void list(UserApi proxy, AccountNames accounts, PrintWriter out)
-      throws UserApi.Refused {
+  private void list(UserApi proxy, AccountNames accounts, PrintWriter out) throws UserApi.Refused {
     boolean isEmpty = true;
     String marker = "";
     do {
@@ -118,12 +134,14 @@ public final class StoragePolicyCommand extends ApiCommand {
               MoveRequests.Page.class);
       for (JobView job : page.jobs()) {
         out.println(
-            Sheet.shown(accounts.shownIn(job.scope())) + ": " + KIND.summary(job, accounts));
+            json
+                ? Json.text(job)
+                : Sheet.shown(accounts.shownIn(job.scope())) + ": " + KIND.summary(job, accounts));
         isEmpty = false;
       }
       marker = page.nextMarker();
     } while (!marker.isEmpty());
-    if (isEmpty) {
+    if (isEmpty && !json) {
       out.println(KIND.none());
     }
   }
@@ -134,8 +152,8 @@ public final class StoragePolicyCommand extends ApiCommand {
     if (Booleans.countTrue(policy != null, continues, stops) > 1) {
       throw new UserMistake("give only one of --to, --continue and --stop");
     }
-    if ((account == null) != (bucket == null) || (bucket == null && (starts || stops || waits))) {
-      throw new UserMistake("name the bucket with --account and --bucket");
+    if (bucket == null && (account != null || starts || stops || waits)) {
+      throw new UserMistake("name the bucket with --bucket " + GivenBucket.LABEL);
     }
     if (!starts) {
       if (rate != null || objects != null) {

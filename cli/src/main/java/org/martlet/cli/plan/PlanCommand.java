@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.terminal.SchemeOption;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.ByteSize;
@@ -111,7 +112,8 @@ public final class PlanCommand implements Runnable {
 
   @Option(
       names = "--reaction-hours",
-      paramLabel = "HOURS",
+      converter = Numbers.Hours.class,
+      paramLabel = "DURATION",
       description = "Until a failed disk is replaced or removed" + DEFAULT)
   private double reactionHours = 24;
 

@@ -23,7 +23,7 @@ abstract class GrantCommand extends RemoteSubcommand {
   @Option(
       names = "--bucket",
       required = true,
-      paramLabel = "BUCKET",
+      paramLabel = "NAME",
       description = "Of the remote. With * at its end, all that begin so.")
   private String bucket = "";
 

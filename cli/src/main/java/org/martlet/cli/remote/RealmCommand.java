@@ -52,12 +52,23 @@ public final class RealmCommand extends CommandGroup {
     private List<String> clusters = new ArrayList<>();
 
     @Option(
-        names = "--key-file",
-        required = true,
+        names = "--secret-file",
         paramLabel = "FILE",
         description =
-            "A file with the realm's key; - for standard input. A key in a second line is accepted, too.")
+            "Required: a file with the realm's key; - for standard input. A key in a second line is accepted, too.")
     private String keyFile = "";
+
+    @Option(names = "--key-file", hidden = true)
+    void formerName(String given) {
+      keyFile = given;
+    }
+
+    private String keyText() {
+      if (keyFile.isEmpty()) {
+        throw new UserMistake("give the realm's key with --secret-file FILE");
+      }
+      return GivenFile.text(keyFile, "--secret-file");
+    }
 
     @Option(
         names = "--current",
@@ -98,10 +109,9 @@ public final class RealmCommand extends CommandGroup {
     }
 
     private Realm realm() {
-      List<String> keys =
-          GivenFile.text(keyFile, "--key-file").strip().lines().map(String::strip).toList();
+      List<String> keys = keyText().strip().lines().map(String::strip).toList();
       if (keys.isEmpty() || keys.size() > 2) {
-        throw new UserMistake("--key-file must have one or two keys, each in a line");
+        throw new UserMistake("--secret-file must have one or two keys, each in a line");
       }
       Map<String, String> urls = new HashMap<>();
       for (String cluster : clusters) {

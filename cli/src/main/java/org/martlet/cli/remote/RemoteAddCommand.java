@@ -77,7 +77,7 @@ final class RemoteAddCommand extends RemoteSubcommand {
   @Option(
       names = "--session-token-file",
       paramLabel = "FILE",
-      description = "A file with the session token of a temporary key of S3.")
+      description = "A file with the session token of a temporary key of S3; - for standard input.")
   private Optional<String> tokenFile = Optional.empty();
 
   @Option(

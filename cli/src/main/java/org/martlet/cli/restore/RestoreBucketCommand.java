@@ -2,24 +2,24 @@ package org.martlet.cli.restore;
 
 import com.google.common.primitives.Booleans;
 import java.io.PrintWriter;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.terminal.Confirmation;
 import org.martlet.cli.user.ApiCommand;
 import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
-import org.martlet.common.config.DurationText;
 import org.martlet.common.json.Json;
+import org.martlet.control.operator.TimeText;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
 import org.martlet.jobs.restore.BucketRestores;
 import org.martlet.jobs.restore.Restore;
 import org.martlet.jobs.restore.RestoreStep;
@@ -36,9 +36,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     customSynopsis = {
-      "martlet restore BUCKET --to TIME [--prefix PREFIX] [--dry-run] [OPTIONS]",
-      "       martlet restore BUCKET --undo [NUMBER] [--dry-run] [OPTIONS]",
-      "       martlet restore BUCKET --status | --report [NUMBER] | --cancel | --resume-lifecycle"
+      "martlet restore [ACCOUNT/]BUCKET --to TIME [--prefix PREFIX] [--dry-run] [OPTIONS]",
+      "       martlet restore [ACCOUNT/]BUCKET --undo [NUMBER] [--dry-run] [OPTIONS]",
+      "       martlet restore [ACCOUNT/]BUCKET --status | --report [NUMBER]",
+      "       martlet restore [ACCOUNT/]BUCKET --cancel | --resume-lifecycle"
     },
     description = {
       "Put a bucket with versioning back to an earlier time, or undo that.",
@@ -54,14 +55,14 @@ public final class RestoreBucketCommand extends ApiCommand {
   private static final String PAUSED =
       "The bucket's lifecycle rules are paused, since restored objects keep their old dates.\nCheck the rules. Then save them again, or use --resume-lifecycle.";
 
-  @Parameters(paramLabel = "BUCKET", description = "It must have versioning.")
+  @Parameters(paramLabel = GivenBucket.LABEL, description = "It must have versioning.")
   private String bucket = "";
 
   @Option(
       names = "--to",
       paramLabel = "TIME",
       description =
-          "Such as 2030-01-31T12:00:00Z or 2030-01-31T13:00+01:00; or how long ago, such as 2h.")
+          "Such as 2030-01-31T13:00+01:00 or \"2030-01-31 12:00:00 UTC\"; or how long ago, such as 2h.")
   private @Nullable String to;
 
   @Option(
@@ -132,8 +133,9 @@ public final class RestoreBucketCommand extends ApiCommand {
       throw new UserMistake("lifecycle rules resume for the whole bucket: leave out --prefix");
     }
     Optional<Instant> time = Optional.ofNullable(to).map(RestoreBucketCommand::time);
+    GivenBucket name = GivenBucket.parse(bucket, account);
     try (UserApi proxy = login.open()) {
-      RestoreApi api = new RestoreApi(proxy, new DefaultAccount(proxy).or(account), bucket);
+      RestoreApi api = new RestoreApi(proxy, new DefaultAccount(proxy).of(name), name.bucket());
       if (time.isPresent()) {
         restore(api, time.get(), out);
       } else if (undo != null) {
@@ -158,9 +160,9 @@ public final class RestoreBucketCommand extends ApiCommand {
       err()
           .println(
               "Versions that were removed before %s have left no trace.\nTheir names get the version before, or are hidden."
-                  .formatted(known.truncatedTo(ChronoUnit.SECONDS)));
+                  .formatted(Words.date(known)));
     }
-    if (isAgreed(api, "Plan for " + time, api.plan(time, prefix), out)) {
+    if (isAgreed(api, "Plan for " + RestoreLines.of(time), api.plan(time, prefix), out)) {
       follow(api, api.start(time, prefix), out);
     }
   }
@@ -180,6 +182,9 @@ public final class RestoreBucketCommand extends ApiCommand {
     RestoreTally tally = plan.each(dryRun ? step -> print(step, out) : step -> {});
     out.flush();
     err().println(title + ": " + RestoreLines.of(tally));
+    if (to != null && tally.hidden() > 0 && tally.hidden() == tally.examined()) {
+      err().println("warning: this hides every object, since none existed at that time.");
+    }
     if (api.overview(prefix).lifecycle() == BucketRestores.Lifecycle.ACTIVE) {
       err().println("It pauses the bucket's lifecycle rules until you resume them.");
     }
@@ -256,13 +261,9 @@ public final class RestoreBucketCommand extends ApiCommand {
 
   private static Instant time(String text) {
     try {
-      return text.contains(":")
-          ? OffsetDateTime.parse(text.replace(' ', 'T')).toInstant()
-          : Instant.now().minus(DurationText.parse(text)).truncatedTo(ChronoUnit.SECONDS);
-    } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
-      throw new UserMistake(
-          "--to takes a time with its zone, such as 2030-01-31T12:00:00Z, or how long ago, such as 2h",
-          e);
+      return TimeText.before(Instant.now().truncatedTo(ChronoUnit.SECONDS), text);
+    } catch (IllegalArgumentException e) {
+      throw new UserMistake("--to: " + e.getMessage(), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.cli.restore;
 
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,6 +15,11 @@ import org.martlet.jobs.restore.RestoreTally;
 /// Restores and their steps, for people.
 final class RestoreLines {
   private RestoreLines() {}
+
+  /// Parts of a second decide which version is meant.
+  static String of(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).equals(time) ? Words.date(time) : time.toString();
+  }
 
   static String of(RestoreStep step) {
     return Sheet.shown(
@@ -33,9 +39,9 @@ final class RestoreLines {
                     order
                         .undoes()
                         .map(number -> "the undo of " + number)
-                        .orElse("to " + order.to()),
+                        .orElse("to " + of(order.to())),
                     order.prefix().isEmpty() ? "" : ", prefix " + order.prefix(),
-                    restore.begun().truncatedTo(ChronoUnit.SECONDS),
+                    Words.date(restore.begun()),
                     order.user().isEmpty() ? "" : " by " + order.user()))
         + "\n  "
         + progress(restore);

@@ -79,11 +79,16 @@ final class RingCreateCommand implements Callable<Integer> {
   private @Nullable Scheme erasure;
 
   @Option(
-      names = "--policy",
+      names = "--policy-index",
       paramLabel = "INDEX",
       description =
           "Also make the rings of this storage policy, to which --erasure applies; default: 0.")
   private int policy;
+
+  @Option(names = "--policy", hidden = true)
+  void formerName(int given) {
+    policy = given;
+  }
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -112,7 +117,7 @@ final class RingCreateCommand implements Callable<Integer> {
   /// The replicas of each ring.
   private Map<String, Integer> rings() {
     if (policy < 0 || policy > MAX_POLICY) {
-      throw new UserMistake("--policy " + policy + ": is not in 0.." + MAX_POLICY);
+      throw new UserMistake("--policy-index " + policy + ": is not in 0.." + MAX_POLICY);
     }
     int replicas = erasure == null ? REPLICAS : SchemeFit.usualReplicas(erasure, hosts.size());
     Map<String, Integer> rings = new LinkedHashMap<>();

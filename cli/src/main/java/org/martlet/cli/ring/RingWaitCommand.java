@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
 import org.martlet.common.ring.Ring;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -37,9 +38,10 @@ final class RingWaitCommand extends RingServersCommand {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
       description = "Give up after this time; default: never.")
-  private @Nullable Long timeout;
+  private @Nullable Integer timeout;
 
   @Mixin private ServerOptions options = new ServerOptions();
 

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.json.Json;
 import org.martlet.common.ring.RingWatcher;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -16,6 +18,7 @@ import org.martlet.control.operator.Sheet;
 import org.martlet.control.ring.RingServers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// `martlet secret`: shows which servers already know the cluster's new secret.
 ///
@@ -40,6 +43,14 @@ public final class SecretCommand extends RingServersCommand {
 
   @Mixin private ServerOptions options = new ServerOptions();
 
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  private record Report(boolean signs, boolean ready, List<Server> servers) {}
+
+  private record Server(
+      String server, Optional<String> signsWith, List<String> accepts, List<String> problems) {}
+
   /// One of the secrets, with a client that knows only this one.
   private record Holder(String key, Cluster cluster, NodeClient client) {
     /// Whether a seal was made with this secret.
@@ -60,7 +71,10 @@ public final class SecretCommand extends RingServersCommand {
   @Override
   int run(Cluster cluster, NodeClient client, PrintWriter out, PrintWriter err) {
     if (!cluster.signs()) {
-      out.println("backend_auth is none: servers sign nothing.");
+      out.println(
+          json
+              ? Json.text(new Report(false, true, List.of()))
+              : "backend_auth is none: servers sign nothing.");
       return 0;
     }
     List<Holder> holders = new ArrayList<>();
@@ -97,12 +111,17 @@ public final class SecretCommand extends RingServersCommand {
     seen.forEach(
         (server, what) ->
             rows.add(List.of(server.toString(), what.signer, String.join(", ", what.accepted))));
-    out.println(new Sheet().section("secrets").table(rows).toString().stripTrailing());
+    boolean ready = seen.values().stream().allMatch(what -> what.complaints().isEmpty());
+    List<Server> all =
+        seen.entrySet().stream().map(one -> one.getValue().of(one.getKey())).toList();
+    out.println(
+        json
+            ? Json.text(new Report(true, ready, all))
+            : new Sheet().section("secrets").table(rows).toString().stripTrailing());
     seen.forEach(
         (server, what) ->
             what.complaints().forEach(why -> err.println("martlet: " + server + " " + why)));
-    boolean ready = seen.values().stream().allMatch(what -> what.complaints().isEmpty());
-    if (ready) {
+    if (ready && !json) {
       out.println();
       out.println(verdict(holders.size()));
     }
@@ -134,6 +153,14 @@ public final class SecretCommand extends RingServersCommand {
                 .findFirst()
                 .orElse("another one");
       }
+    }
+
+    Server of(Endpoint server) {
+      return new Server(
+          server.toString(),
+          Optional.of(signer).filter(key -> !key.equals(UNKNOWN)),
+          accepted,
+          complaints());
     }
 
     List<String> complaints() {

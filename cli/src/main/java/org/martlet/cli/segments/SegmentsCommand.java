@@ -3,6 +3,7 @@ package org.martlet.cli.segments;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.options.GivenBucket;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.user.ProxyAccounts;
-import org.martlet.common.config.DurationText;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.wire.EventLoops;
@@ -25,6 +27,7 @@ import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.Platform;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
+import org.martlet.control.operator.TimeText;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -58,14 +61,14 @@ public final class SegmentsCommand implements Callable<Integer> {
   private static final Duration CONNECT = Duration.ofSeconds(2);
 
   @Parameters(
-      paramLabel = "PATH",
+      paramLabel = GivenBucket.LABEL,
       arity = "0..1",
-      description = "/ACCOUNT/BUCKET, the bucket of segments.")
+      description = "The bucket of segments; the default account is main.")
   private String name = "";
 
   @Option(
       names = "--parts",
-      description = "In place of PATH: the parts of multipart uploads, in the whole cluster.")
+      description = "In place of a bucket: the parts of multipart uploads, in the whole cluster.")
   private boolean parts;
 
   @Mixin private ClusterFile cluster = new ClusterFile();
@@ -74,7 +77,7 @@ public final class SegmentsCommand implements Callable<Integer> {
       names = "--older-than",
       paramLabel = "TIME",
       description =
-          "Leave alone segments that were written within this time, and others in the same folder:"
+          "Leave alone segments that were written since this time, and others in the same folder:"
               + " an upload writes its segments first, and the object that refers to them last."
               + " E.g. \"12 h\"; 1 d, and with --parts 0 s.")
   private @Nullable String olderThan;
@@ -91,9 +94,10 @@ public final class SegmentsCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
       defaultValue = "10",
-      description = "How long to wait for each answer of a device; ${DEFAULT-VALUE}.")
+      description = "How long to wait for each answer of a device; ${DEFAULT-VALUE} s.")
   private int timeout = 10;
 
   @Option(
@@ -116,14 +120,12 @@ public final class SegmentsCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     try {
       if (parts == !name.isEmpty()) {
-        throw new UserMistake("give either a PATH such as /main/videos_segments, or --parts");
+        throw new UserMistake("give either a bucket such as main/videos_segments, or --parts");
       }
       Optional<ObjectPath> container = parts ? Optional.empty() : Optional.of(path());
+      age();
       return run(
-          container,
-          age(),
-          ServerFiles.cluster(cluster.path(), platform),
-          new SegmentLines(out, json));
+          container, ServerFiles.cluster(cluster.path(), platform), new SegmentLines(out, json));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return NOT_READ;
@@ -146,30 +148,35 @@ public final class SegmentsCommand implements Callable<Integer> {
   }
 
   private ObjectPath path() {
-    String[] names = (name.startsWith("/") ? name : "/" + name).split("/", 4);
+    GivenBucket given = GivenBucket.parse(name);
     try {
-      if (names.length == 3) {
-        return ObjectPath.container(names[1], names[2]);
-      }
+      return ObjectPath.container(
+          given.account().orElse(GivenBucket.FIRST_ACCOUNT), given.bucket());
     } catch (IllegalArgumentException e) {
       throw new UserMistake(name + " is not the name of a bucket: " + e.getMessage(), e);
     }
-    throw new UserMistake(name + " is not of the form /ACCOUNT/BUCKET");
   }
 
+  /// Checks the options. Ask again before each use: the age of a given time grows.
   private Duration age() {
     if (timeout < 1 || timeout > 86_400 || concurrency < 1 || concurrency > MAX_CONCURRENCY) {
       throw new UserMistake(
           "--timeout is from 1 to 86400 seconds, --concurrency from 1 to " + MAX_CONCURRENCY);
     }
     try {
-      return DurationText.parse(Objects.requireNonNullElse(olderThan, parts ? "0 s" : "1 d"));
+      Instant now = Instant.now();
+      Instant limit =
+          TimeText.before(now, Objects.requireNonNullElse(olderThan, parts ? "0 s" : "1 d"));
+      if (limit.isAfter(now)) {
+        throw new UserMistake("--older-than takes no time in the future");
+      }
+      return Duration.between(limit, now);
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--older-than: " + e.getMessage(), e);
     }
   }
 
-  private int run(Optional<ObjectPath> named, Duration age, Cluster known, SegmentLines lines)
+  private int run(Optional<ObjectPath> named, Cluster known, SegmentLines lines)
       throws ReplicaFault, InterruptedException {
     InstantSource clock = known.timing();
     try (EventLoops loops = EventLoops.start();
@@ -184,7 +191,7 @@ public final class SegmentsCommand implements Callable<Integer> {
               new Budget(0, 0, () -> 1, clock, Thread::sleep));
       if (named.isEmpty()) {
         AllParts all = new AllParts(known, wire, lines, spec.commandLine().getErr());
-        all.run(age, delete, concurrency, clock);
+        all.run(age(), delete, concurrency, clock);
         return !all.isComplete() ? NOT_READ : all.left() == 0 ? DONE : SOME_LEFT;
       }
       AccountNames accounts = ProxyAccounts.of(known);
@@ -201,7 +208,7 @@ public final class SegmentsCommand implements Callable<Integer> {
             container
                 + " keeps deleted objects as earlier versions, so nothing is removed from it");
       }
-      scan.find(clock.instant().minus(age), lines::segment);
+      scan.find(clock.instant().minus(age()), lines::segment);
       lines.found();
       if (!delete) {
         return DONE;

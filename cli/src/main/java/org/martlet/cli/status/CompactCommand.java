@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.protocol.FullCompaction;
 import org.martlet.common.ring.Ring;
@@ -42,8 +43,15 @@ public final class CompactCommand extends DirectCommand {
   @Option(names = "--check", description = "Only show how far each device is; start nothing.")
   private boolean checkOnly;
 
+  @Option(names = "--json", description = "Print one JSON object per line, one for each device.")
+  private boolean json;
+
+  /// @param problem why it may have plaintext
+  private record Device(String device, boolean done, Optional<String> problem) {}
+
   @Override
   int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    PrintWriter words = json ? err : out;
     Map<StorageNodes.Question, String> devices = devices(nodes.cluster());
     Map<StorageNodes.Question, StorageNodes.Reply<FullCompaction>> replies =
         nodes.ask(
@@ -51,23 +59,31 @@ public final class CompactCommand extends DirectCommand {
     for (int look = 1; !checkOnly && !running(replies).isEmpty(); look++) {
       if (look % LOOKS_PER_LINE == 0) {
         long left = replies.values().stream().mapToLong(reply -> told(reply).bytesLeft()).sum();
-        out.println("compacting, " + Words.size(left) + " of volumes left");
-        out.flush();
+        words.println("compacting, " + Words.size(left) + " of volumes left");
+        words.flush();
       }
       Pause.of(LOOK);
       // A device that has missed the start would show an earlier result.
       replies.putAll(nodes.ask("GET", running(replies).stream(), strict(FullCompaction.class)));
     }
     replies.forEach(
-        (device, reply) -> out.println(devices.get(device) + ": " + remains(reply).orElse("done")));
+        (device, reply) ->
+            out.println(
+                json
+                    ? Json.text(
+                        new Device(
+                            Objects.requireNonNull(devices.get(device)),
+                            remains(reply).isEmpty(),
+                            remains(reply)))
+                    : devices.get(device) + ": " + remains(reply).orElse("done")));
     if (replies.values().stream().allMatch(reply -> remains(reply).isEmpty())) {
-      out.println("No device had unencrypted objects in its files when its compaction ended.");
+      words.println("No device had unencrypted objects in its files when its compaction ended.");
       return WELL;
     }
     out.flush();
     err.println(
         "martlet: plaintext may remain. Wait until 'martlet encryption encrypt --all' is done and"
-            + " replication has caught up, then run 'martlet encryption compact'.");
+            + " repair has caught up, then run 'martlet encryption compact'.");
     return replies.values().stream().allMatch(reply -> reply.status() == 0) ? NO_ANSWER : UNWELL;
   }
 

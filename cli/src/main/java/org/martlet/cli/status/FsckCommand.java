@@ -1,6 +1,5 @@
 package org.martlet.cli.status;
 
-import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.options.ClusterFile;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.common.fsck.FsckFinding;
 import org.martlet.common.fsck.FsckOrder;
 import org.martlet.common.fsck.FsckReport;
@@ -51,7 +51,7 @@ public final class FsckCommand extends ClusterCommand {
       new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(2), 1.2);
 
   @Parameters(
-      paramLabel = "BUCKET",
+      paramLabel = GivenBucket.LABEL,
       arity = "0..1",
       description = "Only this one: ACCOUNT/BUCKET, or a bucket of the account main.")
   private @Nullable String bucket;
@@ -128,12 +128,9 @@ public final class FsckCommand extends ClusterCommand {
       }
       return new FsckOrder("", "", bytes, repair);
     }
-    List<String> names = Splitter.on('/').omitEmptyStrings().splitToList(bucket);
-    if (names.isEmpty() || names.size() > 2 || bucket.contains("://")) {
-      throw new UserMistake("name the bucket as BUCKET or ACCOUNT/BUCKET, not as '" + bucket + "'");
-    }
+    GivenBucket name = GivenBucket.parse(bucket);
     return new FsckOrder(
-        names.size() == 1 ? "main" : names.getFirst(), names.getLast(), bytes, repair);
+        name.account().orElse(GivenBucket.FIRST_ACCOUNT), name.bucket(), bytes, repair);
   }
 
   private static FsckReport awaitEnd(JobSurvey servers, FsckReport begun, PrintWriter progress)

@@ -15,7 +15,15 @@ import org.martlet.control.status.JobSurvey.Line;
 
 /// Jobs and services for people.
 final class JobSheet {
+  /// What people call the service that JSON and the API call [JobStatus#REPLICATION].
+  static final String REPAIR = "repair";
+
   private JobSheet() {}
+
+  /// A service's name, or a sentence that begins with one, for people.
+  static String worded(String text) {
+    return text.replaceFirst("^" + JobStatus.REPLICATION + "(?= |$)", REPAIR);
+  }
 
   static String of(List<Line> lines) {
     Sheet sheet = new Sheet();
@@ -32,9 +40,9 @@ final class JobSheet {
     for (Line line : lines) {
       JobStatus job = line.job();
       if (job.state() == JobStatus.State.PAUSED) {
-        sheet.line(job.name() + " is paused " + job.controls().pause().text());
+        sheet.line(worded(job.name()) + " is paused " + job.controls().pause().text());
       } else if (!job.note().isEmpty()) {
-        sheet.line(job.name() + ": " + job.note());
+        sheet.line(worded(job.name()) + ": " + worded(job.note()));
       }
     }
   }
@@ -46,7 +54,7 @@ final class JobSheet {
     long left = Objects.requireNonNullElse(made.left(), -1L);
     Long seconds = made.secondsLeft();
     return List.of(
-        job.name(),
+        worded(job.name()),
         job.state().word(),
         line.servers().isEmpty() ? "-" : Words.count(line.servers().size()),
         isBytes ? Words.size(made.done()) : Words.count(made.done()) + " " + made.unit(),

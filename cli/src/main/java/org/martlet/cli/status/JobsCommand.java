@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
+import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
@@ -29,12 +31,19 @@ import picocli.CommandLine.Parameters;
           + " wrong, or no server answers."
     })
 public final class JobsCommand extends ReportCommand {
+  private enum Verb {
+    LIST,
+    PAUSE,
+    RESUME,
+    RATE
+  }
+
   @Parameters(
       index = "0",
       arity = "0..1",
-      paramLabel = "pause|resume|rate",
-      description = "resume also starts a failed job again.")
-  private Steering.@Nullable Act act;
+      paramLabel = "list|pause|resume|rate",
+      description = "Default: list. resume also starts a failed job again.")
+  private Verb verb = Verb.LIST;
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "As in the list.")
   private String name = "";
@@ -42,10 +51,18 @@ public final class JobsCommand extends ReportCommand {
   @Option(names = "--bytes-per-second", paramLabel = "SIZE", description = "Such as 64MiB.")
   private @Nullable String bytes;
 
-  @Option(names = "--objects-per-second", paramLabel = "N", description = "For a job.")
+  @Option(
+      names = "--objects-per-second",
+      converter = Numbers.Count.class,
+      paramLabel = "N",
+      description = "For a job.")
   private @Nullable Long objects;
 
-  @Option(names = "--requests-per-second", paramLabel = "N", description = "For replication.")
+  @Option(
+      names = "--requests-per-second",
+      converter = Numbers.Count.class,
+      paramLabel = "N",
+      description = "For repair.")
   private @Nullable Long requests;
 
   @Option(names = "--json", description = "Print the list as JSON (docs/run/jobs.md).")
@@ -63,7 +80,7 @@ public final class JobsCommand extends ReportCommand {
       return listing.missing().isEmpty() ? WELL : UNWELL;
     }
     try {
-      out.println(Sheet.shown(cluster.steer(steering.get())));
+      out.println(Sheet.shown(JobSheet.worded(cluster.steer(steering.get()))));
       return WELL;
     } catch (IllegalArgumentException | IOException e) {
       err.println("martlet: " + Sheet.shown(String.valueOf(e.getMessage())));
@@ -72,6 +89,11 @@ public final class JobsCommand extends ReportCommand {
   }
 
   private Optional<Steering> steering() {
+    if (verb == Verb.LIST && !name.isEmpty()) {
+      throw new UserMistake("list takes no name");
+    }
+    Steering.Act act = verb == Verb.LIST ? null : Steering.Act.valueOf(verb.name());
+    String known = name.equals(JobSheet.REPAIR) ? JobStatus.REPLICATION : name;
     try {
       Long size = bytes == null ? null : Long.valueOf(ByteSize.parse(bytes).bytes());
       Rate rate = new Rate(size, objects, requests);
@@ -81,7 +103,7 @@ public final class JobsCommand extends ReportCommand {
       if (act != null && json) {
         throw new UserMistake("--json is for the list");
       }
-      return Optional.ofNullable(act).map(given -> new Steering(given, name, rate));
+      return Optional.ofNullable(act).map(given -> new Steering(given, known, rate));
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

@@ -20,6 +20,7 @@ import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.jackson.core.JacksonException;
@@ -53,6 +54,9 @@ public final class LogLevelCommand implements Callable<Integer> {
         "info, debug and trace. LOGGER= alone removes a level: the logger above it then decides."
       })
   private List<String> changes = new ArrayList<>();
+
+  @Option(names = "--json", description = "Print one JSON object, with the level of each logger.")
+  private boolean json;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -95,9 +99,12 @@ public final class LogLevelCommand implements Callable<Integer> {
   private void print(String levels) {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      Json.read(levels.getBytes(UTF_8), LogPage.Levels.class)
-          .byLogger()
-          .forEach((logger, level) -> out.println(Sheet.shown(logger + " = " + level)));
+      LogPage.Levels all = Json.read(levels.getBytes(UTF_8), LogPage.Levels.class);
+      if (json) {
+        out.println(Json.text(all));
+      } else {
+        all.byLogger().forEach((logger, level) -> out.println(Sheet.shown(logger + " = " + level)));
+      }
       out.flush();
     } catch (JacksonException e) {
       throw new UserMistake("its answer could not be read; does it run another version?", e);

@@ -1,21 +1,30 @@
 package org.martlet.cli.status;
 
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.GivenBucket;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.user.ApiCommand;
+import org.martlet.cli.user.DefaultAccount;
 import org.martlet.cli.user.NamedLogin;
+import org.martlet.cli.user.StorageAccounts;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ByteSize;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.operator.Words;
+import org.martlet.control.where.WhereReport;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.cluster.StatusRequests;
 import org.martlet.proxyserver.usage.Quota;
 import org.martlet.proxyserver.usage.QuotaRequests;
+import org.martlet.proxyserver.usage.UsageRequests;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,7 +57,7 @@ public final class QuotaCommand extends ApiCommand {
   private @Nullable String objects;
 
   @Option(
-      names = "--policy",
+      names = "--policy-name",
       paramLabel = "NAME",
       description = "The account's quota in this storage policy.")
   private @Nullable String policy;
@@ -56,49 +65,128 @@ public final class QuotaCommand extends ApiCommand {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
+  @Option(names = "--policy", hidden = true)
+  void formerName(String given) {
+    policy = given;
+  }
+
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
-    String[] parts = name.split("/", 2);
-    if (parts.length == 2 && policy != null) {
-      throw new UserMistake("--policy is for accounts, not for buckets");
+    GivenBucket given = GivenBucket.parse(name);
+    boolean isBucket = given.account().isPresent() || name.startsWith("s3://");
+    if (isBucket && policy != null) {
+      throw new UserMistake("--policy-name is for accounts, not for buckets");
     }
-    Quota quota =
-        parts.length == 2
-            ? update(
-                QuotaRequests.OF_BUCKET,
-                QuotaRequests.SET_OF_BUCKET,
-                new QuotaRequests.OfBucket(parts[0], parts[1]))
-            : update(
-                QuotaRequests.OF_ACCOUNT,
-                QuotaRequests.SET_OF_ACCOUNT,
-                new QuotaRequests.OfAccount(name, Optional.ofNullable(policy)));
+    Quota wanted =
+        new Quota(
+            limit(
+                bytes, text -> ByteSize.parse(text).bytes(), "--bytes takes a size such as 500GiB"),
+            limit(
+                objects,
+                text -> Long.parseUnsignedLong(Numbers.ungrouped(text)),
+                "--objects takes a whole number from 0"));
+    Quota quota;
+    try (UserApi api = login.open()) {
+      if (isBucket) {
+        var whose = new QuotaRequests.OfBucket(new DefaultAccount(api).of(given), given.bucket());
+        quota = update(api, QuotaRequests.OF_BUCKET, QuotaRequests.SET_OF_BUCKET, whose, wanted);
+      } else {
+        checkAccount(api, given.bucket());
+        var whose = new QuotaRequests.OfAccount(given.bucket(), Optional.ofNullable(policy));
+        quota = update(api, QuotaRequests.OF_ACCOUNT, QuotaRequests.SET_OF_ACCOUNT, whose, wanted);
+      }
+    }
     if (json) {
       out.println(Json.indented(quota));
     } else {
-      out.println(Sheet.shown((parts.length == 2 ? "bucket   " : "account  ") + name));
+      out.println(Sheet.shown((isBucket ? "bucket   " : "account  ") + given));
       out.println("bytes    " + quota.bytes().map(Words::size).orElse("no limit"));
       out.println("objects  " + quota.objects().map(Words::count).orElse("no limit"));
     }
   }
 
+  /// Setting the quota of an unknown account creates it, which is rarely what is meant.
+  private void checkAccount(UserApi api, String account) throws UserApi.Refused {
+    boolean isForbidden = false;
+    try {
+      if (hasUsers(api, StorageAccounts.ifTold(api).shown(account))
+          || api.call(UsageRequests.OF_ACCOUNT, new UsageRequests.OfAccount(account)).buckets()
+              > 0) {
+        return;
+      }
+    } catch (UserApi.Refused e) {
+      if (e.status() >= 500) {
+        throw e;
+      }
+      isForbidden = e.status() != 404;
+    }
+    Optional<String> bucket = bucketNamed(api, account);
+    if (bucket.isPresent()) {
+      throw new UserApi.Refused(
+          404,
+          Sheet.shown(
+              "%s is a bucket, and no account. Write: martlet quota %s"
+                  .formatted(account, bucket.get())));
+    }
+    if (!isForbidden) {
+      err()
+          .println(
+              Sheet.shown("warning: there is no account " + account + " with users or buckets"));
+    }
+  }
+
+  private static boolean hasUsers(UserApi api, String account) throws UserApi.Refused {
+    try {
+      return api.firstUsers().configured().orElse(List.of()).stream()
+              .anyMatch(one -> one.user().startsWith(account + ":"))
+          || !api.call(UserRequests.LIST, new UserRequests.Query(account, "", Optional.of(1)))
+              .users()
+              .isEmpty();
+    } catch (UserApi.Refused e) {
+      if (e.status() >= 500) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /// A bucket of this name as `ACCOUNT/BUCKET`: in any account for operators, else in the own one.
+  private static Optional<String> bucketNamed(UserApi api, String name) throws UserApi.Refused {
+    try {
+      WhereReport found = api.call(StatusRequests.WHERE, new StatusRequests.OfPath("s3://" + name));
+      return Optional.of(found.path())
+          .filter(path -> !found.notFound() && path.lastIndexOf('/') > 0)
+          .map(path -> StorageAccounts.ifTold(api).shownIn(path).substring(1));
+    } catch (UserApi.Refused e) {
+      if (e.status() == 400) {
+        // Several accounts have one.
+        return Optional.of("ACCOUNT/" + name);
+      }
+      DefaultAccount own = new DefaultAccount(api);
+      Optional<String> account = own.find();
+      return account.isPresent() && own.hasBucket(account.get(), name)
+          ? Optional.of(account.get() + "/" + name)
+          : Optional.empty();
+    }
+  }
+
   /// Sets the limits that the options name, and returns all.
   private <P extends Record> Quota update(
-      Operation<P, None, Quota> get, Operation<P, Quota, None> set, P whose)
+      UserApi api,
+      Operation<P, None, Quota> get,
+      Operation<P, Quota, None> set,
+      P whose,
+      Quota given)
       throws UserApi.Refused {
-    Optional<Long> newBytes =
-        limit(bytes, text -> ByteSize.parse(text).bytes(), "--bytes takes a size such as 500GiB");
-    Optional<Long> newObjects =
-        limit(objects, Long::parseUnsignedLong, "--objects takes a whole number from 0");
-    try (UserApi api = login.open()) {
-      Quota old = api.call(get, whose);
-      Quota wanted =
-          new Quota(
-              bytes == null ? old.bytes() : newBytes, objects == null ? old.objects() : newObjects);
-      if (bytes != null || objects != null) {
-        api.call(set, whose, wanted);
-      }
-      return wanted;
+    Quota old = api.call(get, whose);
+    Quota wanted =
+        new Quota(
+            bytes == null ? old.bytes() : given.bytes(),
+            objects == null ? old.objects() : given.objects());
+    if (bytes != null || objects != null) {
+      api.call(set, whose, wanted);
     }
+    return wanted;
   }
 
   private static Optional<Long> limit(

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.terminal.Screen;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
@@ -42,11 +43,12 @@ public final class StatusCommand extends ReportCommand {
 
   @Option(
       names = "--watch",
+      converter = Numbers.Seconds.class,
       arity = "0..1",
       fallbackValue = "2",
-      paramLabel = "SECONDS",
+      paramLabel = "DURATION",
       description =
-          "Look again every SECONDS (2 if you give none) until Ctrl-C. A terminal shows a live"
+          "Look again every DURATION (2 s if you give none) until Ctrl-C. A terminal shows a live"
               + " table; elsewhere each look prints one line.")
   private @Nullable Double watch;
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.trace.TraceQuery;
 import org.martlet.common.trace.Tracer;
@@ -34,7 +35,7 @@ public final class TraceCommand extends DirectCommand {
 
   @Option(
       names = "--bucket",
-      paramLabel = "[ACCOUNT/]BUCKET",
+      paramLabel = GivenBucket.LABEL,
       description = "Only requests for this bucket.")
   private String bucket = "";
 
@@ -97,7 +98,8 @@ public final class TraceCommand extends DirectCommand {
       throw new UserMistake("--count must be 1 or more");
     }
     try {
-      return new TraceQuery(UUID.randomUUID().toString(), bucket, user, status);
+      String name = bucket.isEmpty() ? "" : GivenBucket.parse(bucket).toString();
+      return new TraceQuery(UUID.randomUUID().toString(), name, user, status);
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.policy.AccessRequests;
 import org.martlet.proxyserver.auth.policy.Explainer.Explanation;
@@ -25,7 +27,7 @@ import tools.jackson.databind.JsonNode;
     },
     footer = {
       "",
-      "martlet access explain /photos/cat.jpg --as test:tester3 --do s3:GetObject",
+      "martlet access explain photos/cat.jpg --user test:tester3 --do s3:GetObject",
       "",
       UserCommand.EXIT_CODES
     })
@@ -33,15 +35,15 @@ final class AccessExplainCommand extends UserCommand {
   @Mixin private OperatorLogin login = new OperatorLogin();
 
   @Parameters(
-      paramLabel = "/BUCKET/KEY",
-      description = "An object, a bucket alone, or / for the list of buckets.")
+      paramLabel = GivenBucket.LABEL + "[/KEY]",
+      description =
+          "An object, a bucket alone, or / for the list of buckets. After a leading slash comes the bucket, never the account.")
   private String path = "";
 
   @Option(
-      names = "--as",
-      required = true,
+      names = "--user",
       paramLabel = "WHO",
-      description = "[ACCOUNT:]USER, an access key, or \"*\" for anonymous requests.")
+      description = "Required: [ACCOUNT:]USER, an access key, or \"*\" for anonymous requests.")
   private String who = "";
 
   @Option(
@@ -81,6 +83,11 @@ final class AccessExplainCommand extends UserCommand {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
+  @Option(names = "--as", hidden = true)
+  void formerName(String given) {
+    who = given;
+  }
+
   @Override
   Login login() {
     return login;
@@ -88,6 +95,12 @@ final class AccessExplainCommand extends UserCommand {
 
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
+    if (who.isEmpty()) {
+      throw new UserMistake("whose rights? Say --user WHO");
+    }
+    if (!path.startsWith("/")) {
+      resolve(new DefaultAccount(api));
+    }
     Optional<String> named =
         account != null || api.isCluster()
             ? Optional.of(new DefaultAccount(api).or(account))
@@ -101,5 +114,26 @@ final class AccessExplainCommand extends UserCommand {
     }
     Explanation verdict = api.read(answer, Explanation.class);
     out.println((verdict.isAllowed() ? "allowed: " : "denied: ") + Sheet.shown(verdict.rule()));
+  }
+
+  /// Turns the path into `/BUCKET/KEY`. In `a/b`, `a` is an account if it has the bucket `b`.
+  private void resolve(DefaultAccount accounts) throws UserApi.Refused {
+    String rest = path.replaceFirst("^s3://", "");
+    String[] names = rest.split("/", 3);
+    if (rest.equals(path)
+        && names.length > 1
+        && !names[1].isEmpty()
+        && accounts.hasBucket(names[0], names[1])) {
+      Optional<String> usual = account == null ? accounts.find() : Optional.of(account);
+      if (usual.isPresent() && accounts.hasBucket(usual.get(), names[0])) {
+        throw new UserMistake(
+            Sheet.shown(
+                names[0] + " is an account and a bucket: write /BUCKET/KEY, with --account"));
+      }
+      String shown = StorageAccounts.ifTold(accounts.api()).shown(names[0]);
+      account = GivenBucket.parse(shown + "/" + names[1], account).account().orElseThrow();
+      rest = rest.substring(names[0].length() + 1);
+    }
+    path = "/" + rest;
   }
 }

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.GivenBucket;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.proxyserver.usage.QuotaRequests;
 import tools.jackson.databind.JsonNode;
 
 /// The account that a command means if it names none: that of the user who has logged in, or else
@@ -27,6 +29,26 @@ public record DefaultAccount(UserApi api) {
   /// @param option the value of `--account`
   public String or(@Nullable String option) throws Refused {
     return option != null ? option : find().orElseThrow(() -> unclear("say --account ACCOUNT"));
+  }
+
+  /// The account of a bucket.
+  public String of(GivenBucket name) throws Refused {
+    return name.account().isPresent()
+        ? name.account().get()
+        : find().orElseThrow(() -> unclear("write ACCOUNT/" + name));
+  }
+
+  /// Whether there is such a bucket, as far as the user may know.
+  public boolean hasBucket(String account, String bucket) throws Refused {
+    try {
+      api.call(QuotaRequests.OF_BUCKET, new QuotaRequests.OfBucket(account, bucket));
+      return true;
+    } catch (Refused e) {
+      if (e.status() >= 500) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   /// The login for `USER` or `ACCOUNT:USER`.

@@ -8,22 +8,27 @@ import org.martlet.proxyserver.auth.api.UserRequests.User;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/// The log-in key of a user. The operator can choose it, but not as an argument, because everybody
+/// The password of a user. The operator can choose it, but not as an argument, because everybody
 /// on a machine can see those.
 final class GivenKey {
   @Option(
-      names = "--key-file",
+      names = "--password-file",
       paramLabel = "FILE",
       description =
-          "A file with the key, in one line; - for standard input. Default: Martlet makes a key, and"
+          "A file with the password, in one line; - for standard input. Default: Martlet makes one, and"
               + " shows it this once.")
   private @Nullable String file;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
+  @Option(names = "--key-file", hidden = true)
+  void formerName(String given) {
+    file = given;
+  }
+
   Optional<String> read() {
-    return Optional.ofNullable(file).map(name -> GivenFile.line("--key-file", name));
+    return Optional.ofNullable(file).map(name -> GivenFile.line("--password-file", name));
   }
 
   boolean isJson() {
@@ -39,7 +44,7 @@ final class GivenKey {
       return;
     }
     User user = api.read(answer, User.class);
-    String more = user.key().isEmpty() ? "" : "; the key is shown only this once:";
+    String more = user.key().isEmpty() ? "" : "; the password is shown only this once:";
     out.println(Sheet.shown(user.user()) + " " + done + more);
     user.key().ifPresent(key -> out.println(Sheet.shown(key)));
   }

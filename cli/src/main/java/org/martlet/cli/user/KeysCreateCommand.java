@@ -6,9 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.config.DurationText;
 import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.TimeText;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.api.KeyRequests;
 import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
@@ -44,7 +45,8 @@ final class KeysCreateCommand extends LoginCommand {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "How long the key is valid, e.g. \"90 d\"; default: for ever.")
+      description =
+          "When the key ends, such as 2030-01-31, or after how long, such as 90d; default: never.")
   private @Nullable String expires;
 
   @Option(names = "--read-only", description = "The key can only read, whatever its user may do.")
@@ -94,7 +96,7 @@ final class KeysCreateCommand extends LoginCommand {
         key.readOnly() ? ", read-only" : "",
         disabled ? ", disabled" : "",
         key.policy().isPresent() ? ", limited by a policy" : "",
-        key.expires().map(end -> ", until " + end).orElse(""));
+        key.expires().map(end -> ", until " + Words.date(end)).orElse(""));
     Exports.key(UserApi.pair(made), out);
   }
 
@@ -115,21 +117,21 @@ final class KeysCreateCommand extends LoginCommand {
 
   private NewKey wanted(UserApi api) throws UserApi.Refused {
     Optional<String> limit = policy == null ? Optional.empty() : Optional.of(document(api, policy));
-    Optional<String> end =
-        Optional.ofNullable(expires).map(text -> Instant.now().plus(life(text)).toString());
+    Optional<String> end = Optional.ofNullable(expires).map(text -> end(text).toString());
     return new NewKey(Optional.ofNullable(user), description, end, readOnly, limit, disabled);
   }
 
-  private static Duration life(String text) {
-    Duration life;
+  private static Instant end(String text) {
+    Instant now = Instant.now();
+    Instant end;
     try {
-      life = DurationText.parse(text);
+      end = TimeText.after(now, text);
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--expires: " + e.getMessage(), e);
     }
-    if (life.compareTo(MAX_LIFE) > 0) {
+    if (end.isAfter(now.plus(MAX_LIFE))) {
       throw new UserMistake("--expires: for a key that never ends, leave it out");
     }
-    return life;
+    return end;
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.operator.Words;
 import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
@@ -147,7 +148,7 @@ final class KeysImportCommand extends LoginCommand {
     }
     return (limits.readOnly() ? ", read-only" : "")
         + (limits.policy().isPresent() ? ", limited by a policy" : "")
-        + limits.expires().map(end -> ", until " + end).orElse("");
+        + limits.expires().map(end -> ", until " + Words.date(end)).orElse("");
   }
 
   private void mustLoseNoLimit(List<KeyList.Entry> entries) {

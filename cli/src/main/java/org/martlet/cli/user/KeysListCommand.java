@@ -1,11 +1,11 @@
 package org.martlet.cli.user;
 
 import java.io.PrintWriter;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.Words;
 import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
 import org.martlet.proxyserver.auth.api.KeyRequests.Listed;
 import picocli.CommandLine.Command;
@@ -56,8 +56,8 @@ final class KeysListCommand extends LoginCommand {
     return List.of(
         key.accessKeyId(),
         key.user(),
-        key.created().toString(),
-        key.expires().map(Instant::toString).orElse("never"),
+        Words.date(key.created()),
+        key.expires().map(Words::date).orElse("never"),
         rights(listed),
         key.description());
   }

@@ -84,8 +84,8 @@ class Login {
 
   static String key() {
     return given(null, "ST_KEY")
-        .or(() -> typed("key: "))
-        .orElseThrow(() -> new UserMistake("there is no key to log in with: set ST_KEY"));
+        .or(() -> typed("password: "))
+        .orElseThrow(() -> new UserMistake("there is no password to log in with: set ST_KEY"));
   }
 
   static Optional<String> given(@Nullable String option, String variable) {

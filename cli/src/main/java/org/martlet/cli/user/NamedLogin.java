@@ -11,7 +11,7 @@ public final class NamedLogin extends OperatorLogin {
       names = "--as",
       paramLabel = "[ACCOUNT:]USER",
       description =
-          "Who logs in; default: $ST_USER. The key comes from $ST_KEY, or you type it. Who can read"
+          "Who logs in; default: $ST_USER. The password comes from $ST_KEY, or you type it. Who can read"
               + " the cluster's files needs no log-in, and is an operator.")
   private @Nullable String user;
 

@@ -18,6 +18,7 @@ import org.martlet.storageservice.rights.OwnUsers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /// `martlet policies`.
 @Command(
@@ -153,9 +154,13 @@ public final class PoliciesCommand extends CommandGroup {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the policy.")
     private String name = "";
 
+    @Option(names = "--json", description = "Print the same document in one line.")
+    private boolean json;
+
     @Override
     void run(PolicyApi policies, PrintWriter out) throws Refused {
-      out.println(policies.api().json(policies.get(name).policy()).toPrettyString());
+      JsonNode document = policies.api().json(policies.get(name).policy());
+      out.println(json ? document.toString() : document.toPrettyString());
     }
   }
 

@@ -17,8 +17,10 @@ import picocli.CommandLine.Command;
     subcommands = {
       UsersCreateCommand.class,
       UsersListCommand.class,
+      UsersShowCommand.class,
       UsersSetGroupsCommand.class,
       UsersNewKeyCommand.class,
+      UsersNewKeyCommand.FormerName.class,
       UsersPasswordCommand.class,
       UsersSwitchCommand.Disable.class,
       UsersSwitchCommand.Enable.class,

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.operator.Sheet;
+import org.martlet.control.operator.Words;
 import org.martlet.proxyserver.auth.api.UserRequests.User;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +33,7 @@ final class UsersListCommand extends LoginCommand {
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("user", "groups", "created", "key since", "can log in"));
+    rows.add(List.of("user", "groups", "created", "password since", "can log in"));
     for (JsonNode user :
         whose == null
             ? api.usersAsSent(null)
@@ -54,8 +55,8 @@ final class UsersListCommand extends LoginCommand {
         Stream.concat(user.groups().stream(), user.memberOf().stream())
             .distinct()
             .collect(Collectors.joining(" ")),
-        user.created().toString(),
-        user.keyCreated().toString(),
+        Words.date(user.created()),
+        Words.date(user.keyCreated()),
         canLogIn(user));
   }
 

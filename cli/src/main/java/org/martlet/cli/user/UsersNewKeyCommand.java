@@ -8,17 +8,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/// `martlet users new-key`.
+/// `martlet users reset-password`.
 @Command(
-    name = "new-key",
+    name = "reset-password",
     mixinStandardHelpOptions = true,
     description = {
-      "Give a user another key to log in with.",
-      "Within seconds, the old key, its tokens and its sessions end. Access keys stay,",
-      "but one with the user's name whose secret is the old key gets the new one."
+      "Give a user another password.",
+      "Within seconds, the old password, its tokens and its sessions end. Access keys stay,",
+      "but one with the user's name whose secret is the old password gets the new one."
     },
     footer = {"", UserCommand.EXIT_CODES})
-final class UsersNewKeyCommand extends LoginCommand {
+sealed class UsersNewKeyCommand extends LoginCommand {
+  /// The name of earlier releases.
+  @Command(name = "new-key", hidden = true)
+  static final class FormerName extends UsersNewKeyCommand {}
+
   @Parameters(paramLabel = "[ACCOUNT:]USER", description = "The user.")
   private String user = "";
 
@@ -30,6 +34,6 @@ final class UsersNewKeyCommand extends LoginCommand {
     String login = new DefaultAccount(api).login(user);
     JsonNode changed = api.changeKey(login, wanted);
     warn(login, api.read(changed, User.class).warnings());
-    key.print(api, changed, "has a new key", out);
+    key.print(api, changed, "has a new password", out);
   }
 }

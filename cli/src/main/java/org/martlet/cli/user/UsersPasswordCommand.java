@@ -15,9 +15,9 @@ import picocli.CommandLine.Option;
     name = "password",
     mixinStandardHelpOptions = true,
     description = {
-      "Change your own password, the key with which you log in.",
+      "Change your own password.",
       "The old one comes from $ST_KEY, or you type it. Your tokens and sessions end; access keys"
-          + " stay. Operators reset a password with 'martlet users new-key'."
+          + " stay. Operators reset a password with 'martlet users reset-password'."
     },
     footer = {"", UserCommand.EXIT_CODES})
 final class UsersPasswordCommand extends ApiCommand {
@@ -27,11 +27,16 @@ final class UsersPasswordCommand extends ApiCommand {
   private @Nullable String user;
 
   @Option(
-      names = "--key-file",
+      names = "--password-file",
       paramLabel = "FILE",
       description =
           "A file with the new password, in one line; - for standard input. Default: you type it.")
   private @Nullable String file;
+
+  @Option(names = "--key-file", hidden = true)
+  void formerName(String given) {
+    file = given;
+  }
 
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
@@ -40,7 +45,7 @@ final class UsersPasswordCommand extends ApiCommand {
             .orElseThrow(() -> new UserMistake("whose password? Say --as USER, or set ST_USER"));
     String old = Login.key();
     try (UserApi api = login.logIn(name, old)) {
-      String next = file == null ? typed() : GivenFile.line("--key-file", file);
+      String next = file == null ? typed() : GivenFile.line("--password-file", file);
       var change = new PasswordRequests.Change(Optional.of(old), Optional.of(next));
       api.call(PasswordRequests.CHANGE, None.NONE, change);
     }
@@ -51,7 +56,7 @@ final class UsersPasswordCommand extends ApiCommand {
     String first =
         Login.typed("new password: ")
             .orElseThrow(
-                () -> new UserMistake("there is no terminal to type at: say --key-file FILE"));
+                () -> new UserMistake("there is no terminal to type at: say --password-file FILE"));
     if (!Login.typed("new password again: ").equals(Optional.of(first))) {
       throw new UserMistake("the two passwords differ, so nothing is changed");
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.options.Numbers;
 import org.martlet.cli.status.ApiSource;
 import org.martlet.cli.user.NamedLogin;
 import org.martlet.cli.user.ProxyAccounts;
@@ -53,10 +54,15 @@ public final class WhereCommand implements Callable<Integer> {
   @Mixin private NamedLogin login = new NamedLogin();
 
   @Option(
-      names = "--policy",
+      names = "--policy-index",
       paramLabel = "INDEX",
       description = "The object's storage policy; default: its bucket's.")
   private @Nullable Integer policyIndex;
+
+  @Option(names = "--policy", hidden = true)
+  void formerName(int given) {
+    policyIndex = given;
+  }
 
   @Option(
       names = "--handoffs",
@@ -69,10 +75,11 @@ public final class WhereCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
-      paramLabel = "SECONDS",
+      converter = Numbers.WholeSeconds.class,
+      paramLabel = "DURATION",
       defaultValue = "60",
       description =
-          "How long to wait for a device, which reads the whole object; ${DEFAULT-VALUE}.")
+          "How long to wait for a device, which reads the whole object; ${DEFAULT-VALUE} s.")
   private int timeout = 60;
 
   @Option(names = "--json", description = "Print one JSON object (docs/reference/status.md).")
@@ -106,7 +113,8 @@ public final class WhereCommand implements Callable<Integer> {
   }
 
   private WhereReport byProxy() {
-    for (String option : List.of("--policy", "--handoffs", "--all", "--timeout")) {
+    for (String option :
+        List.of("--policy-index", "--policy", "--handoffs", "--all", "--timeout")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new UserMistake(option + " needs the cluster's files in place of a log-in");
       }

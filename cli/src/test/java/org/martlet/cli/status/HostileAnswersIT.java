@@ -288,7 +288,7 @@ class HostileAnswersIT {
       JobSurvey survey = JobSurvey.take(nodes);
       assertThat(JobSheet.of(survey.list().jobs()))
           .containsPattern("expirer +idle +1 +7 items")
-          .containsPattern("replication +paused");
+          .containsPattern("repair +paused");
       assertThat(survey.list().missing()).singleElement().asString().contains("no proxy");
 
       assertThatThrownBy(() -> survey.steer(new Steering(Steering.Act.PAUSE, "expirer", Rate.NONE)))

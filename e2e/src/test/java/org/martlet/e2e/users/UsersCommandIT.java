@@ -28,7 +28,7 @@ class UsersCommandIT {
       List<String> made =
           run(cluster, 0, "create", "photos:ann", "--group", ".admin").lines().toList();
       assertThat(made.getFirst())
-          .isEqualTo("photos:ann is created; the key is shown only this once:");
+          .isEqualTo("photos:ann is created; the password is shown only this once:");
       String key = made.getLast();
       assertThat(logIn(cluster, "photos:ann", key)).isEqualTo(200);
       assertThat(run(cluster, 0, "list", "photos")).contains("photos:ann", ".admin", "yes");
@@ -39,7 +39,7 @@ class UsersCommandIT {
       Path chosen = work.resolve("chosen");
       Files.writeString(chosen, "correct horse\n");
       assertThat(run(cluster, 0, "new-key", "photos:ann", "--key-file", chosen.toString()))
-          .isEqualTo("photos:ann has a new key\n");
+          .isEqualTo("photos:ann has a new password\n");
       assertThat(logIn(cluster, "photos:ann", key)).isEqualTo(401);
       assertThat(logIn(cluster, "photos:ann", "correct horse")).isEqualTo(200);
 
@@ -51,8 +51,8 @@ class UsersCommandIT {
           .isEqualTo(
               "martlet: test:tester is a user of proxy-server.toml: change that file instead.\n");
       assertThat(run(cluster, 1, "remove", "photos:ann")).contains("no user photos:ann");
-      assertThat(run(cluster, 2, "new-key", "photos:ann", "--key-file", "none"))
-          .contains("--key-file none: ");
+      assertThat(run(cluster, 2, "reset-password", "photos:ann", "--password-file", "none"))
+          .contains("--password-file none: ");
     }
   }
 

@@ -145,14 +145,14 @@ final class Founding {
     try (UserApi api = UserApi.asCluster(home.clusterFile())) {
       if (api.hasUser(OPERATOR)) {
         member.say(
-            "The operator is %1$s. If the key is lost: martlet users new-key %1$s\n"
+            "The operator is %1$s. If the password is lost: martlet users reset-password %1$s\n"
                 .formatted(OPERATOR));
       } else {
         String key =
             api.createUser(OPERATOR, List.of(".admin", ".reseller_admin"), Optional.empty());
         member.say(
             """
-            The operator, for the console. The key is shown only now:
+            The operator, for the console. The password is shown only now:
 
               user        %s
               key         %s

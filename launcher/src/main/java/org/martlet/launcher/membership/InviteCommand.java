@@ -31,7 +31,7 @@ public final class InviteCommand implements Callable<Integer> {
 
   @Option(
       names = "--valid",
-      paramLabel = "TIME",
+      paramLabel = "DURATION",
       description = "How long the token works, such as 10min; at most 7d. Default: 1h.")
   private String valid = DurationText.format(Invitation.USUAL);
 

@@ -1,15 +1,13 @@
 package org.martlet.launcher.membership;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.config.TextFile;
+import org.martlet.cli.user.GivenFile;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.runtime.Failures;
 import org.martlet.control.admission.Credential;
 import org.martlet.control.admission.JoinSecret;
 import org.martlet.control.admission.JoinToken;
@@ -54,8 +52,8 @@ public final class JoinCommand extends MemberCommand {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "Read the token from a file: other users can see arguments.")
-  private @Nullable Path tokenFile;
+      description = "A file with the token; - for standard input. Other users can see arguments.")
+  private @Nullable String tokenFile;
 
   @Override
   Finish setUp(NewMember member, Optional<JoinSecret> secret) throws IOException {
@@ -107,12 +105,13 @@ public final class JoinCommand extends MemberCommand {
     }
     try {
       return Optional.ofNullable(
-              tokenFile == null ? token : TextFile.read(tokenFile, MAX_FILE_BYTES))
+              tokenFile == null
+                  ? token
+                  : GivenFile.text(
+                      tokenFile, "cannot read the file of --token-file", MAX_FILE_BYTES))
           .map(JoinToken::parse);
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
-    } catch (IOException e) {
-      throw new UserMistake("cannot read the file of --token-file: " + Failures.reason(e), e);
     }
   }
 

@@ -116,6 +116,21 @@ class ImportCommandsIT {
 
   @Test
   @Tag("import")
+  void thePlanAndTheVerificationAreJsonAndTakeABucketWithItsAccount() throws Exception {
+    String run = "run " + prepare("maps");
+    assertThat(imports(0, run + " --dry-run --json")).contains("\"source_bucket\":\"maps\"");
+    assertThat(imports(2, run + " --json --yes")).contains("goes with --dry-run");
+    imports(0, run + " --yes");
+    for (String name : List.of("new/maps", "AUTH_new/maps")) {
+      String verify = "verify maps --json --report " + root.resolve("maps") + " --bucket " + name;
+      assertThat(imports(0, verify)).contains("{\"last\":{");
+    }
+    imports(1, "finish maps --bucket old/maps");
+    imports(0, "finish maps --bucket new/maps --report " + root.resolve("maps"));
+  }
+
+  @Test
+  @Tag("import")
   void bucketsAreAttachedStartedAndCancelled() throws Exception {
     String arguments = prepare("live");
     assertThat(imports(1, "start live")).contains("import attach live");

@@ -80,7 +80,7 @@ class SourcePlanIT {
   private static String run(SourcePlan plan) throws Refused {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
-    plan.show(out, out);
+    plan.show(false, out, out);
     plan.carryOut(out);
     return text.toString();
   }

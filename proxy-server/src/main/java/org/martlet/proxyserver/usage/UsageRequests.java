@@ -34,7 +34,7 @@ public record UsageRequests(UsageService usage, GivenNames names, ClusterFacts c
               "Usage and quota of each account.")
           .with(Paging.class)
           .returns(AccountPage.class);
-  static final Operation<OfAccount, None, AccountUsage> OF_ACCOUNT =
+  public static final Operation<OfAccount, None, AccountUsage> OF_ACCOUNT =
       Operation.read(
               "getAccountUsage",
               "GET /usage/accounts/{account}",
@@ -54,7 +54,7 @@ public record UsageRequests(UsageService usage, GivenNames names, ClusterFacts c
   /// @param sample see [ClusterFacts#someAccounts]
   public record Extent(@OrEmpty boolean sample) {}
 
-  record OfAccount(String account) {}
+  public record OfAccount(String account) {}
 
   record BucketsOf(String account, @OrEmpty String after, Optional<Integer> limit) {}
 

@@ -412,7 +412,8 @@ public final class UserAdministration {
     Optional<String> doubt = guard.resetsPassword(login);
     if (doubt.isPresent()) {
       throw new ApiException(
-          409, doubt.get() + " If no server has them any more: martlet users new-key " + login);
+          409,
+          doubt.get() + " If no server has them any more: martlet users reset-password " + login);
     }
     // The key comes first: after a failure, the same request can be sent again.
     String id = OwnUsers.nameOf(login);

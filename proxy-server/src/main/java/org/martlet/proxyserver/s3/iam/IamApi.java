@@ -75,7 +75,7 @@ public final class IamApi implements QueryService {
       instead =
           "There are no roles: temporary keys have the rights of their user, or of a provider's rule in proxy-server.toml.";
     } else if (action.matches(".*(LoginProfile|Password).*")) {
-      instead = "Set a password with: martlet users new-key";
+      instead = "Set a password with: martlet users reset-password";
     } else if (action.contains("MFA")) {
       instead = "For MFA, let users sign in at an OpenID provider.";
     }
