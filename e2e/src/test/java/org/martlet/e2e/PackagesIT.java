@@ -142,6 +142,8 @@ class PackagesIT {
     assertThat(sample).hasSameTextualContentAs(HOME.resolve("etc/proxy-server.toml"));
     assertThat(machine.resolve("etc/default/martlet")).isRegularFile();
     assertThat(Files.readString(machine.resolve("etc/passwd"))).contains("martlet:x:");
+    assertThat(machine.resolve("usr/share/man/man1/martlet-status.1.gz")).isNotEmptyFile();
+    assertThat(machine.resolve("usr/share/bash-completion/completions/martlet")).isNotEmptyFile();
 
     Path secret = Files.writeString(sample.resolveSibling("cluster.toml"), "# mine\n");
     dpkg("--purge", "martlet");
