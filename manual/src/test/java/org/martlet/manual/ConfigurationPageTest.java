@@ -21,11 +21,14 @@ class ConfigurationPageTest {
       # Configuration
 
       ```sh
-      martlet proxy-server --check      # every problem of the files, without starting
+      martlet config list --all         # the values in force, and where they come from
+      martlet serve --check             # every problem of the files, without starting
       ```
 
-      Every key of every file, with its default. Files are in `/etc/martlet`; `cluster.toml` is the same on
-      all machines. Each key has an environment variable, too: [docker.md](../run/docker.md). What the
+      Every key of every file, with its default. [`martlet config set`](../run/settings.md) sets a key for the
+      whole cluster. A machine's own files are in `etc/` of its home, usually `/var/lib/martlet/etc`; those of a
+      cluster made by hand are in `/etc/martlet`.
+      Each key has an environment variable, too: [docker.md](../run/docker.md). What the
       JVM gets is in `/etc/default/martlet`: [plan.md](../run/plan.md). The files are TOML in UTF-8,
       with or without a byte-order mark, and may nest 32 levels.
 
