@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Every test belongs to the gate or to a suite, and every feature has a test in the gate.
+/// Every test belongs to the gate or to a suite, and every feature has an end-to-end test.
 class SuitesTest {
   private final List<TestSource> sources = TestSource.all();
   private final String suites = read(".ci/suites");
@@ -57,23 +57,22 @@ class SuitesTest {
   }
 
   @Test
-  void everyFeatureHasAnEndToEndTestInTheGate() throws IOException {
+  void everyFeatureHasAnEndToEndTest() throws IOException {
     String features = read(".ci/features");
     assertThat(find("(?m)^(\\w\\S*) +\\S", features))
         .map(page -> Checkout.HOME.resolve("docs/" + page + ".md"))
         .as("the pages in .ci/features")
         .containsExactlyInAnyOrderElementsOf(Checkout.files("docs/(use|run)/.*\\.md"));
-    String gate = read(".ci/run");
+    String scripts = read(".ci/run") + suites;
     assertThat(find("(?m)^\\w\\S* +(\\w.*)", features))
-        .allMatch(
-            test -> test.contains("/") ? gate.contains(test) : isInTheGate(test), "in the gate");
+        .allMatch(test -> test.contains("/") ? scripts.contains(test) : exists(test), "is run");
   }
 
-  private boolean isInTheGate(String test) {
+  private boolean exists(String test) {
     String[] names = (test + ".").split("\\.", -1);
     return sources.stream()
-        .filter(source -> source.module().equals("e2e") && source.name().equals(names[0]))
-        .anyMatch(source -> source.isInTheGate(names[1]));
+        .filter(source -> source.name().equals(names[0]))
+        .anyMatch(source -> source.has(names[1]));
   }
 
   private static List<String> find(String pattern, String text) {

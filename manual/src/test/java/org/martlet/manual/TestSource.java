@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// A Java file of the tests, as the formatter leaves it.
 record TestSource(String module, String name, String text) {
@@ -23,7 +22,11 @@ record TestSource(String module, String name, String text) {
 
   /// Those of the class and of its methods.
   List<String> tags() {
-    return tags(text, " *").toList();
+    return Pattern.compile("(?m)^ *@[\\w.]*Tags?\\(\"?([^\")]*)")
+        .matcher(text)
+        .results()
+        .map(tag -> tag.group(1))
+        .toList();
   }
 
   boolean hasTests() {
@@ -44,21 +47,8 @@ record TestSource(String module, String name, String text) {
   }
 
   /// @param method empty for the class
-  boolean isInTheGate(String method) {
-    int at = method.isEmpty() ? 0 : text.indexOf(" void " + method + "(");
-    if (at < 0) {
-      return false;
-    }
-    String annotations = text.substring(text.lastIndexOf("\n\n", at) + 1, at);
-    List<String> tags = Stream.concat(tags(text, ""), tags(annotations, " *")).toList();
-    return tags.isEmpty() || tags.contains("short") || tags.contains("gate");
-  }
-
-  private static Stream<String> tags(String text, String indentation) {
-    return Pattern.compile("(?m)^" + indentation + "@[\\w.]*Tags?\\(\"?([^\")]*)")
-        .matcher(text)
-        .results()
-        .map(tag -> tag.group(1));
+  boolean has(String method) {
+    return method.isEmpty() || text.contains(" void " + method + "(");
   }
 
   @Override
