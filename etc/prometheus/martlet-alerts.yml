@@ -230,7 +230,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Replication is paused on {{ $labels.instance }}"
+          summary: "Repair is paused on {{ $labels.instance }}"
           description: "Somebody paused it more than an hour ago. To continue, run `martlet repair resume`."
           runbook_url: docs/run/alerts.md#martletreplicationpaused
 

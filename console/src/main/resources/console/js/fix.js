@@ -5,7 +5,7 @@ import { pushRings, resumeReplication } from './page/operations.js';
 import { note } from './dialogs.js';
 
 const FIXES = {
-  'martlet replication resume': ['Resume replication', async () => { await resumeReplication(); return 'Replication goes on.'; }],
+  'martlet repair resume': ['Resume repair', async () => { await resumeReplication(); return 'Repair goes on.'; }],
   'martlet ring push': ['Push the rings', async () => {
     const { missing } = await pushRings();
     return missing.length ? `Not all servers have all rings: ${missing.join('; ')}` : 'All servers have the rings now.';

@@ -20,7 +20,7 @@ record ListedService(Service service, BooleanSupplier isHeld) implements ListedJ
       state = State.PAUSED;
     } else if (isHeld.getAsBoolean()) {
       state = State.WAITING;
-      note = "replication is paused";
+      note = "repair is paused";
     }
     return new JobStatus(
         now.name(),

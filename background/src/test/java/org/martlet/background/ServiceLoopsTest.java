@@ -129,7 +129,7 @@ class ServiceLoopsTest {
         ServiceLoops.start(List.of(new Work()), new SimpleMeterRegistry(), Timing.system())) {
       JobStatus status = loops.listed(() -> true).getFirst().status();
       assertThat(status.state()).isEqualTo(JobStatus.State.WAITING);
-      assertThat(status.note()).isEqualTo("replication is paused");
+      assertThat(status.note()).isEqualTo("repair is paused");
     }
   }
 }

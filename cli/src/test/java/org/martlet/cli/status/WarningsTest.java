@@ -300,7 +300,7 @@ final class WarningsTest {
                 new ClusterStatus.Outbox(0, 0, 0)));
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::command)
-        .contains("martlet jobs resume replication");
+        .contains("martlet jobs resume repair");
   }
 
   @Test
@@ -315,7 +315,7 @@ final class WarningsTest {
                 new ClusterStatus.Outbox(0, 5, 900)));
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::advice)
-        .contains("martlet replication resume");
+        .contains("martlet repair resume");
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::problem)
         .anyMatch(problem -> problem.contains("5 listing updates are due, the oldest for 15 min"));

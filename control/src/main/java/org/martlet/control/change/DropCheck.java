@@ -62,7 +62,7 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
             (server, report) ->
                 refuseIf(
                     report.filter(ReplicationReport::paused).isPresent(),
-                    "replication is paused on " + server));
+                    "repair is paused on " + server));
     DiskSurvey disks = DiskSurvey.of(cluster, client, layout);
     refuseIf(disks.offline().size() > MOST_DEAD, disks.offline().size() + " disks are not online");
     Member machine = layout.named(drop.machine().toString());

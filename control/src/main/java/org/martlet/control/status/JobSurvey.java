@@ -150,7 +150,7 @@ public final class JobSurvey {
     }
   }
 
-  /// Servers without the page tell their services, and whether replication is paused.
+  /// Servers without the page tell their services, and whether repair is paused.
   private void addOlder(List<Endpoint> servers) {
     Map<String, Endpoint> processes = new LinkedHashMap<>();
     nodes

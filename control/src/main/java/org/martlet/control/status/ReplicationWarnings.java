@@ -27,7 +27,7 @@ final class ReplicationWarnings {
   private static final Duration RECENTLY = Duration.ofHours(1);
   private static final long YOUNG_SECONDS = 600;
 
-  private static final String RESUME = "martlet replication resume";
+  private static final String RESUME = "martlet repair resume";
 
   /// How a server begins the reason for a delay when its own device is at fault.
   private static final String LOCAL_FAULT = "this device:";
@@ -66,12 +66,12 @@ final class ReplicationWarnings {
               .filter(node -> paused.contains(node.address()))
               .allMatch(node -> node.services().stream().anyMatch(one -> one.startsWith("object")));
       // The shorter command reaches only processes with an object server.
-      String resume = reachesAll ? RESUME : "martlet jobs resume replication";
+      String resume = reachesAll ? RESUME : "martlet jobs resume repair";
       found.add(
           Problem.REPLICATION_PAUSED,
           Level.WARNING,
           some(paused),
-          "replication is paused",
+          "repair is paused",
           Remedy.anywhere(resume, resume));
     }
     heldRecords();
@@ -85,7 +85,7 @@ final class ReplicationWarnings {
           "no replication pass has reached all peers for more than a day",
           Remedy.anywhere(
               "martlet status --all says what the passes wait for. If there is nothing, start one",
-              "martlet replication pass"));
+              "martlet repair pass"));
     }
   }
 

@@ -192,7 +192,7 @@ class DeadDisksTest {
   void notWhileAnOperatorHasPausedReplication() throws Exception {
     start(FOUR, "m1/d1");
     machines.paused.add("m3");
-    assertLeftToAnOperator("replication is paused on m3:6200");
+    assertLeftToAnOperator("repair is paused on m3:6200");
   }
 
   @Test

@@ -144,6 +144,6 @@ class ReplicationWarningsTest {
     assertThat(warnings(List.of(Samples.node("n1:6200", null)), passes))
         .singleElement()
         .extracting(Warning::problem)
-        .isEqualTo("replication is paused");
+        .isEqualTo("repair is paused");
   }
 }

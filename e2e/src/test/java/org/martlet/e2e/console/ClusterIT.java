@@ -178,9 +178,9 @@ class ClusterIT extends ConsoleCase {
     browser.press("Open as admin:admin");
     browser.go(url + "#/cluster/");
     browser.keepNotes();
-    browser.press("Resume replication");
-    browser.awaitText("Replication goes on.");
-    browser.awaitNoText("Resume replication");
+    browser.press("Resume repair");
+    browser.awaitText("Repair goes on.");
+    browser.awaitNoText("Resume repair");
   }
 
   /// At the console of a second proxy, whose machine has a newer ring than all others.

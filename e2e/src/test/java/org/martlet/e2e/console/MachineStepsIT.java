@@ -122,7 +122,7 @@ class MachineStepsIT extends AdminCase {
     open(second);
     browser.awaitText("begun by " + ServedMachine.USER);
     look("machines-moving");
-    first.run("martlet replication resume");
+    first.run("martlet repair resume");
     browser.awaitNoText("The data is moving");
     assertThat(disks()).containsExactly("d1", "d2", "d3", "d1");
   }
@@ -168,7 +168,7 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("Keep it after all");
     browser.awaitText("Keep machine " + second.name());
     confirmWith("Keep it", "Keep " + second.name());
-    first.run("martlet replication resume");
+    first.run("martlet repair resume");
     browser.awaitText("The last change is done");
     JsonNode kept = machines().get(1);
     assertThat(kept.path("presence").asString()).isEqualTo("staying");

@@ -72,7 +72,7 @@ record ReplicationJob(Replicator replicator, Budget budget) implements ListedJob
             left,
             0,
             longest(now.fragments().stream().map(FragmentStatus::eta))),
-        now.paused() ? "replication is paused" : "",
+        now.paused() ? "repair is paused" : "",
         Rate.NONE,
         OF_RECONSTRUCTION);
   }
