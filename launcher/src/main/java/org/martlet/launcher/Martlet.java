@@ -100,6 +100,7 @@ public final class Martlet implements Runnable {
           "serve",
           "cluster",
           "disk",
+          "config",
           "users",
           "groups",
           "keys",

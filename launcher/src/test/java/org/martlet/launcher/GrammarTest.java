@@ -35,7 +35,7 @@ class GrammarTest {
           String.join(
               "|",
               "up|serve|node|(proxy|object|container)-server|keep-ports|object-server rebuild-index",
-              "cluster (init|join|remove|place|readdress|backup|restore|adopt)",
+              "cluster (init|join|remove|place|readdress|backup|restore|adopt|change-(secret|ca))",
               "disk (add|replace|remove|close|fast)",
               "users (set-groups|password|disable|enable|remove)",
               "groups (create|add|drop|remove|disable|enable)",
@@ -44,7 +44,7 @@ class GrammarTest {
               "realm (add|remove)|remote (allow|disallow|remove)|import (start|finish|cancel)",
               "mirror (retry|break|resync|dismiss|accept-removals)|identity revoke",
               "encryption (rewrap|rotate|erase|backup|restore)",
-              "rejoin-device|confirm-clock|finalize|init-device|ring (create|push|wait|pull|seal)",
+              "rejoin-device|confirm-clock|init-device|ring (create|push|wait|pull|seal)",
               "help|completion|man-pages"));
 
   /// These have the command lines of Swift's and MinIO's programs.

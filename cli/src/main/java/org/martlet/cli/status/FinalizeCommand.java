@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.json.Json;
 import org.martlet.common.recon.DeviceFormat;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.recon.NodeReport;
@@ -38,8 +39,27 @@ public final class FinalizeCommand extends DirectCommand {
   @Option(names = "--check", description = "Only show the format of each device; change nothing.")
   private boolean checkOnly;
 
+  @Option(names = "--json", description = "Print the formats as JSON.")
+  private boolean json;
+
+  private record Format(String device, int format) {}
+
+  private record Formats(int newest, List<Format> devices) {}
+
   @Override
   int run(StorageNodes nodes, PrintWriter out, PrintWriter err) {
+    List<Format> formats = new ArrayList<>();
+    int code = run(nodes, formats, err);
+    if (json) {
+      out.println(Json.indented(new Formats(DeviceIdentity.FORMAT_VERSION, formats)));
+    } else {
+      formats.forEach(one -> out.println(one.device + ": format " + one.format));
+    }
+    return code;
+  }
+
+  /// @param out gets the formats that the devices answer
+  private int run(StorageNodes nodes, List<Format> out, PrintWriter err) {
     Map<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answers =
         nodes.ask("GET", devices(nodes).stream(), lenient(DeviceFormat.class));
     int silent = 0;
@@ -55,7 +75,7 @@ public final class FinalizeCommand extends DirectCommand {
         err.println("martlet: " + name(answer.getKey()) + ": its server is of an older release");
         unfit++;
       } else if (checkOnly) {
-        out.println(name(answer.getKey()) + ": format " + told.format());
+        out.add(new Format(name(answer.getKey()), told.format()));
       }
     }
     if (silent == answers.size()) {
@@ -101,14 +121,14 @@ public final class FinalizeCommand extends DirectCommand {
     return unfit;
   }
 
-  /// Prints the formats that the devices answer.
+  /// Collects the formats that the devices answer.
   ///
   /// @return whether all have answered
   private static boolean send(
       StorageNodes nodes,
       String method,
       List<StorageNodes.Question> devices,
-      PrintWriter out,
+      List<Format> out,
       PrintWriter err) {
     int failed = 0;
     for (Map.Entry<StorageNodes.Question, StorageNodes.Reply<DeviceFormat>> answer :
@@ -118,7 +138,7 @@ public final class FinalizeCommand extends DirectCommand {
         err.println("martlet: " + name(answer.getKey()) + ": " + answer.getValue().fault());
         failed++;
       } else {
-        out.println(name(answer.getKey()) + ": format " + told.format());
+        out.add(new Format(name(answer.getKey()), told.format()));
       }
     }
     return failed == 0;

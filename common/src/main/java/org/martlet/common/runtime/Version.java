@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Version {
   /// Tells servers of earlier releases from those of this one. It rises with each release that has
   /// a feature which they must not meet. The release `c6388556` counts as 4, though it says
-  // nothing.
+  /// nothing.
   public static final int GENERATION = 5;
 
   /// In the launcher's jar. Maven writes the commit into it, and so does `git archive`.

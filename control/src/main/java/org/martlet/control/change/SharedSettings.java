@@ -1,4 +1,4 @@
-package org.martlet.control.settings;
+package org.martlet.control.change;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,16 +18,21 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.json.Json;
-import org.martlet.control.change.LoneMachine;
-import org.martlet.control.change.Releases;
-import org.martlet.control.change.Reports;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFormat;
 import org.martlet.control.layout.Member;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.settings.MachineSettings;
+import org.martlet.control.settings.SealedSettings;
+import org.martlet.control.settings.SettingScope;
+import org.martlet.control.settings.SettingsChange;
+import org.martlet.control.settings.SettingsOverview;
+import org.martlet.control.settings.SettingsPage;
+import org.martlet.control.settings.SettingsReport;
 import org.martlet.control.settings.SettingsReport.Source;
+import org.martlet.storageservice.seal.SealingKeys;
 import tools.jackson.databind.JsonNode;
 
 /// Reads and changes the settings of a cluster, for `martlet config` and the admin API.
@@ -93,6 +98,16 @@ public final class SharedSettings {
     }
     return overview(
         ask(stored), key -> touched.stream().anyMatch(one -> one.sets(key) || key.equals(one)));
+  }
+
+  /// Stores the settings under the present sealing key.
+  public void sealAgain() {
+    SealingKeys keys = cluster.sealingKeys();
+    LoneMachine.store(cluster, client)
+        .change(
+            now ->
+                now.withSettings(
+                    SealedSettings.seal(SealedSettings.open(now.settings(), keys), keys)));
   }
 
   private Layout changed(

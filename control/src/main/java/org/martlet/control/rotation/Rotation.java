@@ -15,6 +15,7 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.json.Json;
 import org.martlet.control.admission.Authority;
+import org.martlet.control.change.SharedSettings;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NewSecret;
@@ -67,7 +68,10 @@ public final class Rotation {
                     }));
     if (states.values().stream().map(RotationStep.State::secret).distinct().count() > 1) {
       progress.accept("An earlier change was interrupted, and is completed first.");
-      take(own.unfinished().orElseThrow(Rotation::differing), AGAIN);
+      RotationStep last = own.unfinished().orElseThrow(Rotation::differing);
+      // A machine may have joined meanwhile.
+      take(RotationStep.ofSecrets(Act.ACCEPT_SECRET, last.secret(), last.sealingKey()), AGAIN);
+      take(last, AGAIN);
     }
     if (withSealingKey && own.needsOtherSealingKey()) {
       throw new UserMistake(
@@ -83,6 +87,12 @@ public final class Rotation {
     Instant end =
         Instant.now().plus(Comparators.max(grace, LEAST_GRACE)).truncatedTo(ChronoUnit.SECONDS);
     take(new RotationStep(Act.END_OLD_SECRET, "", "", "", Optional.of(end)), AGAIN);
+    if (withSealingKey) {
+      Cluster cluster = ServerFiles.cluster(home.clusterFile());
+      try (NodeClient client = new NodeClient(cluster, PATIENCE)) {
+        new SharedSettings(cluster, client).sealAgain();
+      }
+    }
     return end;
   }
 

@@ -93,7 +93,7 @@ public record MachineSettings(Map<String, SettingsReport> reports) {
   /// The keys or tables that an operator may mean by a name; at least one.
   ///
   /// @throws IllegalArgumentException if no file has it
-  List<SettingKey> named(String name) {
+  public List<SettingKey> named(String name) {
     Set<SettingKey> all = keys();
     List<SettingKey> found =
         (name.contains(":")

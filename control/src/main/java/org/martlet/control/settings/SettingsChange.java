@@ -24,7 +24,7 @@ public record SettingsChange(
   /// All keys to set, with tables taken apart.
   ///
   /// @throws IllegalArgumentException if a value cannot be read
-  Map<String, JsonNode> values() {
+  public Map<String, JsonNode> values() {
     Map<String, JsonNode> all = new TreeMap<>(SettingValues.in("the file", toml));
     set.forEach((name, value) -> all.putAll(SettingValues.of(name, value)));
     return all;

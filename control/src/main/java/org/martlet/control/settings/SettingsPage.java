@@ -68,7 +68,7 @@ public final class SettingsPage {
   }
 
   /// Why a machine refuses settings; empty if it takes them.
-  record Verdict(Optional<String> refusal) {}
+  public record Verdict(Optional<String> refusal) {}
 
   private Response check(Request request) {
     try {

@@ -72,7 +72,7 @@ class LayoutFormatTest {
 
   /// The bytes of a builder depend on the compressor.
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @ValueSource(ints = {1, 2, 3, 4})
   void itIsWrittenAsItWas(int version) throws IOException {
     String written = new String(LayoutFormat.write(read(golden(version))), UTF_8);
     String builder = "\"builder\" : \".*\"";
@@ -105,12 +105,12 @@ class LayoutFormatTest {
 
   @Test
   void aLaterVersionIsRefused() {
-    assertThatThrownBy(() -> read(golden().replace("\"version\" : 1", "\"version\" : 4")))
+    assertThatThrownBy(() -> read(golden().replace("\"version\" : 1", "\"version\" : 5")))
         .hasMessageContaining("upgrade Martlet");
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
+  @ValueSource(ints = {1, 2, 3, 4})
   void damageIsRefusedWithAMessageOrHarmless(int version) throws IOException {
     List<String> values = List.of("", "-1", "null", "[]", "{}", "\"\"", "1e999", "9".repeat(30));
     List<String> lines = golden(version).lines().toList();

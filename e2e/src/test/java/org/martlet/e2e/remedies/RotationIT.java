@@ -140,8 +140,13 @@ class RotationIT extends RemedyCase {
         .contains("does not accept secret");
     machines.forEach(
         machine -> assertThat(machine.server().output()).doesNotContain(secretOf(machine)));
-    machines.get(1).restart();
+    // The settings no longer need the old sealing key.
+    Machine second = machines.get(1);
+    String usual = second.edit("cluster.toml", text -> text.replaceAll("other_sealing_key.*", ""));
+    second.restart();
     assertThat(first().paste("martlet config get read_only.allow_deletes")).contains("true");
+    second.edit("cluster.toml", text -> usual);
+    second.restart();
     site.logInAgain();
   }
 
@@ -224,11 +229,9 @@ class RotationIT extends RemedyCase {
   @Test
   @Cures({})
   void oneBackupHasTheScopeKeysAndKeepsThemWhileNoServerTellsThem() throws Exception {
-    assertThat(
-            site.client()
-                .put("/photos/sealed", new byte[9], "X-Martlet-Encryption", "AES256")
-                .statusCode())
-        .isEqualTo(201);
+    first().paste("martlet config set encryption.objects all");
+    machines.forEach(Machine::restart);
+    assertThat(site.client().put("/photos/sealed", new byte[9]).statusCode()).isEqualTo(201);
     Path file = first().root().resolve("backup");
 
     assertThat(first().must(new BackupCommand(), file.toString()))

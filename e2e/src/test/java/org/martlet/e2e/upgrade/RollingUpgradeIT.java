@@ -48,7 +48,7 @@ class RollingUpgradeIT {
     try {
       makeCluster();
       store(machines.getFirst());
-      upgradeUnderLoad();
+      upgradeUnderLoad(commit);
     } catch (Exception | AssertionError e) {
       machines.forEach(machine -> System.err.println(machine.warnings()));
       throw e;
@@ -105,7 +105,7 @@ class RollingUpgradeIT {
                 .contains("6 of 6 fragments of its body are sound"));
   }
 
-  private void upgradeUnderLoad() throws Exception {
+  private void upgradeUnderLoad(String commit) throws Exception {
     try (Load photos = Load.start(logins, User.ANN, "encrypted-load", machines);
         Load books = Load.start(logins, User.EVE, "plain-load", machines)) {
       List<Load> loads = List.of(photos, books);
@@ -113,12 +113,20 @@ class RollingUpgradeIT {
       for (int n = 0; n < machines.size(); n++) {
         upgrade(machines.get(n), loads);
         checkReleases(n + 1);
+        if (n == 0) {
+          checkRefusals(machines.getFirst(), commit);
+        }
         // The proxy that is new now, and an old one while there is one.
         checkData(machines.get(n));
         checkData(machines.get((n + 1) % machines.size()));
       }
       Machine last = machines.getLast();
+      assertThat(last.run("status").output()).doesNotContain("different versions");
       last.must("finalize");
+      last.must("config", "set", "read_only.allow_deletes", "true");
+      assertThat(last.must("config", "get", "cluster.format"))
+          .containsOnlyOnce("cluster.format = ")
+          .contains(" = 5");
       try (User ann = new Logins().at(last, User.ANN)) {
         open.add(ann.s3(), new Content(4, Content.CODED));
         open.complete(ann.s3());
@@ -131,6 +139,25 @@ class RollingUpgradeIT {
         load.check(last);
       }
     }
+  }
+
+  /// While the others are not upgraded.
+  private void checkRefusals(Machine upgraded, String commit) {
+    assertThat(upgraded.run("status").output()).contains("different versions");
+    for (String line :
+        List.of("config set read_only.read_only true", "segments --parts --delete")) {
+      assertThat(upgraded.run(line.split(" ")).output())
+          .containsIgnoringCase("upgrade them first")
+          .contains("127.0.50.3");
+    }
+    boolean knowsGroups = commit.equals("c6388556");
+    assertThat(
+            upgraded
+                .run("groups", "disable", "nobody", "--account", "photos")
+                .output()
+                .contains("Upgrade them first"))
+        .as("whether the disabling of a group is refused")
+        .isNotEqualTo(knowsGroups);
   }
 
   private void upgrade(Machine machine, List<Load> loads) throws Exception {

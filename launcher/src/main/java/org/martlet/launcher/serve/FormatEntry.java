@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives new disks the format to which `martlet finalize` has raised those of this machine.
-// Machines
-/// that join get it with `cluster.toml`.
+/// Machines that join get it with `cluster.toml`.
 public final class FormatEntry implements MachineService {
   private static final Logger LOG = LoggerFactory.getLogger(FormatEntry.class);
 

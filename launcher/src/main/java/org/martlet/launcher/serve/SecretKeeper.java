@@ -30,6 +30,7 @@ final class SecretKeeper {
   private final SharedRuntime runtime;
   private final RotationPage.Reload admission;
   private @Nullable Future<?> next;
+  private boolean owesReload;
 
   /// @param admission makes joining machines get the present authority
   SecretKeeper(Home home, SharedRuntime runtime, RotationPage.Reload admission) {
@@ -58,21 +59,27 @@ final class SecretKeeper {
       try {
         Optional<Duration> left =
             secrets.endOfOldSecret().map(end -> Duration.between(runtime.clock().instant(), end));
-        if (left.isEmpty()) {
-          return;
+        if (left.filter(Duration::isPositive).isPresent()) {
+          lookAgainIn(Comparators.min(left.get(), LONGEST_WAIT));
+        } else if (left.isPresent() || owesReload) {
+          removeOldSecret(left.isPresent());
         }
-        if (!left.get().isPositive()) {
-          secrets.removeOldSecret();
-          runtime.configuration().reload();
-          LOG.info("the cluster's previous secret is no longer accepted");
-          return;
-        }
-        lookAgainIn(Comparators.min(left.get(), LONGEST_WAIT));
       } catch (IOException e) {
         LOG.error("cannot end the cluster's previous secret: {}", Failures.inWords(e));
         lookAgainIn(LONGEST_WAIT);
       }
     }
+  }
+
+  private void removeOldSecret(boolean isInFile) throws IOException {
+    if (isInFile) {
+      secrets.removeOldSecret();
+    }
+    owesReload = !runtime.configuration().reload();
+    if (owesReload) {
+      throw new IOException("this machine's configuration files have problems");
+    }
+    LOG.info("the cluster's previous secret is no longer accepted");
   }
 
   private void lookAgainIn(Duration wait) {
