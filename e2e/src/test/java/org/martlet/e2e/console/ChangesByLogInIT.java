@@ -17,6 +17,7 @@ import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.user.UserApi;
 import org.martlet.control.machine.Home;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 import org.martlet.proxyserver.admin.Paging;
 import org.martlet.proxyserver.cluster.MachineRequests;
 
@@ -24,20 +25,21 @@ import org.martlet.proxyserver.cluster.MachineRequests;
 @Tag("operations")
 class ChangesByLogInIT {
   @TempDir Path root;
-  @AutoClose private ServedMachine first;
-  @AutoClose private ServedMachine second;
+  @AutoClose private Machine first;
+  @AutoClose private Machine second;
 
   @Test
   void aMachineComesAndGoesAndADiskLeaves() throws Exception {
-    first = new ServedMachine(root, 57);
-    second = new ServedMachine(root, 58);
-    first.serve("cluster init --accept-plain", "d1", "d2", "d3", "d4");
+    first = ConsoleMachine.of(root, 57, 4);
+    second = ConsoleMachine.of(root, 58, 0);
+    first.init().awaitReady();
     SwiftClient owner = first.client();
     owner.createContainer("kept");
     owner.put("/kept/o", new byte[100]);
-    Matcher join = Pattern.compile("cluster join .*").matcher(first.run("martlet cluster invite"));
+    Matcher join =
+        Pattern.compile("cluster join .*").matcher(first.paste("martlet cluster invite"));
     assertThat(join.find()).isTrue();
-    second.serve(join.group(), "e1");
+    second.add(second.disk("e1")).setUp(join.group()).awaitReady();
     assertPages();
     String auth = "--auth=" + first.url();
 
@@ -47,23 +49,23 @@ class ChangesByLogInIT {
     assertThat(elsewhere("cluster apply --yes"))
         .contains("All data is in its place.")
         .endsWith("exit 0");
-    assertThat(first.run(new DiskCommands(), "list"))
+    assertThat(first.call(new DiskCommands(), "list"))
         .containsPattern(second.name() + " +e1 +online");
     assertThat(elsewhere("cluster remove --dead " + second.name())).contains("is not dead");
-    assertThat(first.run(new RemoveCommand(), auth, second.name())).contains("Pending: drain");
+    assertThat(first.call(new RemoveCommand(), auth, second.name())).contains("Pending: drain");
     assertThat(elsewhere("disk remove d4 --yes")).contains("--machine ADDRESS");
     assertThat(elsewhere("disk remove d4 --yes --machine " + first.name())).endsWith("exit 0");
 
-    assertThat(first.run(new ShowCommand(), auth))
+    assertThat(first.call(new ShowCommand(), auth))
         .contains("d3")
         .doesNotContain("d4", "e1", "Pending");
-    assertThat(first.run(new DiskCommands(), "remove", "d4")).contains("has left the cluster");
+    assertThat(first.call(new DiskCommands(), "remove", "d4")).contains("has left the cluster");
     assertThat(owner.get("/kept/o").body()).hasSize(100);
 
-    assertThat(first.run(new ShowCommand(), auth, "--json"))
-        .isEqualTo(first.run(new ShowCommand(), "--json"));
-    assertThat(first.run(new ApplyCommand(), auth, "--json", "--dry-run"))
-        .isEqualTo(first.run(new ApplyCommand(), "--json", "--dry-run"));
+    assertThat(first.call(new ShowCommand(), auth, "--json"))
+        .isEqualTo(first.call(new ShowCommand(), "--json"));
+    assertThat(first.call(new ApplyCommand(), auth, "--json", "--dry-run"))
+        .isEqualTo(first.call(new ApplyCommand(), "--json", "--dry-run"));
   }
 
   private void assertPages() throws Exception {
@@ -86,9 +88,9 @@ class ChangesByLogInIT {
   private String elsewhere(String command) {
 
     return first
-        .run(
+        .paste(
             "MARTLET_HOME= ST_AUTH=%s/auth/v1.0 ST_KEY=%s martlet %s --as %s 2>&1 && echo exit 0 || echo exit $?"
-                .formatted(first.url(), ServedMachine.KEY, command, ServedMachine.USER))
+                .formatted(first.url(), Machine.SECRET, command, Machine.USER))
         .strip();
   }
 }

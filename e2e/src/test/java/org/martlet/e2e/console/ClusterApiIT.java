@@ -27,6 +27,7 @@ import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 import tools.jackson.databind.JsonNode;
 
 /// A served machine is administered by the admin API, by the console's aliases, and by commands.
@@ -34,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterApiIT {
-  private static final String OPERATOR = ServedMachine.USER;
+  private static final String OPERATOR = Machine.USER;
   private static final String READER = "ops:reader";
   private static final String OWNER = "shop:owner";
   private static final String MEMBER = "shop:member";
@@ -43,13 +44,13 @@ class ClusterApiIT {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Map<String, String> tokens = new HashMap<>();
-  private ServedMachine server;
+  private Machine server;
   private SwiftClient owner;
 
   @BeforeAll
   void start(@TempDir Path root) throws Exception {
-    server = new ServedMachine(root, 56);
-    server.serve("cluster init --accept-plain", "d1");
+    server = ConsoleMachine.of(root, 56, 1);
+    server.init().awaitReady();
     Map.of(READER, "'.reseller_reader'", OWNER, "'.admin'", MEMBER, "", STRANGER, "'.admin'")
         .forEach(
             (user, groups) ->
@@ -58,8 +59,8 @@ class ClusterApiIT {
                         OPERATOR,
                         "POST users",
                         "{'user':'%s','groups':[%s],'key':'%s'}"
-                            .formatted(user, groups, ServedMachine.KEY))));
-    owner = SwiftClient.login(server.url(), OWNER, ServedMachine.KEY);
+                            .formatted(user, groups, Machine.SECRET))));
+    owner = SwiftClient.login(server.url(), OWNER, Machine.SECRET);
     for (String bucket : List.of("aaa", "bbb", "ccc")) {
       owner.createContainer(bucket);
     }
@@ -155,9 +156,9 @@ class ClusterApiIT {
   @Test
   void theLayoutLooksTheSameThroughTheApi() {
     String auth = "--auth=" + server.url();
-    assertThat(server.run(new ShowCommand(), auth)).isEqualTo(server.run(new ShowCommand()));
-    assertThat(server.run(new ShowCommand(), auth, "--json"))
-        .isEqualTo(server.run(new ShowCommand(), "--json"));
+    assertThat(server.call(new ShowCommand(), auth)).isEqualTo(server.call(new ShowCommand()));
+    assertThat(server.call(new ShowCommand(), auth, "--json"))
+        .isEqualTo(server.call(new ShowCommand(), "--json"));
   }
 
   @Test
@@ -230,15 +231,15 @@ class ClusterApiIT {
   @Test
   void commandsWorkThroughTheApi() {
     String auth = "--auth=" + server.url();
-    assertThat(server.run(new AccountsCommand(), auth)).contains("shop").doesNotContain("AUTH_");
-    assertThat(server.run(new JobsCommand(), auth, "PAUSE", "expirer")).contains("is paused");
-    assertThat(server.run(new JobsCommand(), auth)).containsPattern("expirer +paused");
-    server.run(new JobsCommand(), auth, "RESUME", "expirer");
-    server.run(new LogCommand(), auth);
-    assertThat(server.run(new WhereCommand(), auth, "shop/ccc/o")).contains("d1");
-    assertThat(server.run(new QuotaCommand(), "main/own", "--bytes=2GiB", "--objects=7"))
+    assertThat(server.call(new AccountsCommand(), auth)).contains("shop").doesNotContain("AUTH_");
+    assertThat(server.call(new JobsCommand(), auth, "PAUSE", "expirer")).contains("is paused");
+    assertThat(server.call(new JobsCommand(), auth)).containsPattern("expirer +paused");
+    server.call(new JobsCommand(), auth, "RESUME", "expirer");
+    server.call(new LogCommand(), auth);
+    assertThat(server.call(new WhereCommand(), auth, "shop/ccc/o")).contains("d1");
+    assertThat(server.call(new QuotaCommand(), "main/own", "--bytes=2GiB", "--objects=7"))
         .contains("GiB");
-    server.run(new QuotaCommand(), "main/own", "--bytes=none");
+    server.call(new QuotaCommand(), "main/own", "--bytes=none");
     assertThat(get("quotas/main/own")).hasToString("{\"bytes\":null,\"objects\":7}");
   }
 
@@ -246,9 +247,9 @@ class ClusterApiIT {
   void statusNeedsOnlyALogIn() {
     String line =
         "MARTLET_HOME= ST_AUTH=%s/auth/v1.0 ST_USER=%s ST_KEY=%s martlet status --all 2>&1 || true";
-    assertThat(server.run(line.formatted(server.url(), READER, ServedMachine.KEY)))
+    assertThat(server.paste(line.formatted(server.url(), READER, Machine.SECRET)))
         .contains(server.name(), "d1", "expirer");
-    assertThat(server.run(line.formatted(server.url(), OWNER, ServedMachine.KEY)))
+    assertThat(server.paste(line.formatted(server.url(), OWNER, Machine.SECRET)))
         .contains("martlet: Only operators");
   }
 
@@ -282,7 +283,7 @@ class ClusterApiIT {
 
   private String logIn(String user) {
     return send(HttpRequest.newBuilder(URI.create(server.url() + "/auth/v1.0"))
-            .headers("X-Auth-User", user, "X-Auth-Key", ServedMachine.KEY))
+            .headers("X-Auth-User", user, "X-Auth-Key", Machine.SECRET))
         .headers()
         .firstValue("X-Auth-Token")
         .orElseThrow();

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,9 +23,9 @@ class MachineStepsIT extends AdminCase {
   private static final int OBJECTS = 20;
   private static final String API = "import(new URL('js/api.js', location))";
 
-  private ServedMachine first;
-  private ServedMachine second;
-  private ServedMachine third;
+  private Machine first;
+  private Machine second;
+  private Machine third;
 
   @AfterEach
   void stop() {
@@ -38,10 +39,10 @@ class MachineStepsIT extends AdminCase {
 
   @Test
   void machinesAndDisksComeAndGo(@TempDir Path root) throws IOException {
-    first = new ServedMachine(root, 1);
-    second = new ServedMachine(root, 2);
-    third = new ServedMachine(root, 3);
-    first.serve("cluster init --accept-plain", "d1", "d2");
+    first = ConsoleMachine.of(root, 1, 2);
+    second = ConsoleMachine.of(root, 2, 1);
+    third = ConsoleMachine.of(root, 3, 1);
+    first.init().awaitReady();
     SwiftClient owner = first.client();
     owner.createContainer("kept");
     for (int i = 0; i < OBJECTS; i++) {
@@ -62,8 +63,7 @@ class MachineStepsIT extends AdminCase {
 
     readAll(owner);
     Path audit = first.home().resolve("audit/changes.log");
-    List<String> entry =
-        List.of("cluster:Apply", ServedMachine.USER, "add machine " + second.name());
+    List<String> entry = List.of("cluster:Apply", Machine.USER, "add machine " + second.name());
     Waiting.await(
         "the change is audited",
         () ->
@@ -84,13 +84,13 @@ class MachineStepsIT extends AdminCase {
     browser.awaitText("With two replicas, requests fail");
     String replace = Pasted.line(browser, "martlet disk replace");
     noScriptHasFailed();
-    first.run(Pasted.line(browser, "martlet disk close"));
+    first.paste(Pasted.line(browser, "martlet disk close"));
     browser.reload();
     Pasted.line(browser, "martlet disk replace");
 
     Files.move(first.disk("d2"), first.disk("old"));
     Files.createDirectory(first.disk("d2"));
-    first.run(replace);
+    first.paste(replace);
     browser.await(API + ".then(api => api.resume()).then(() => true, () => false)");
     browser.awaitText("The disk is online, and has all its data.");
     assertThat(browser.complaints()).allMatch(line -> line.contains("status of 503"));
@@ -100,7 +100,8 @@ class MachineStepsIT extends AdminCase {
   private void addADisk() throws IOException {
     keyboard.press(first.name());
     keyboard.press("Add a disk");
-    first.run(Pasted.line(browser, "martlet disk add " + Files.createDirectory(first.disk("d3"))));
+    first.paste(
+        Pasted.line(browser, "martlet disk add " + Files.createDirectory(first.disk("d3"))));
     confirm("Add disk d3 of " + first.name(), "Keep 3 replicas");
     browser.awaitText("The last change is done");
     assertThat(disks()).containsExactly("d1", "d2", "d3");
@@ -114,15 +115,15 @@ class MachineStepsIT extends AdminCase {
     join(second);
     browser.awaitText("If one machine stops meanwhile");
     look("machine-plan");
-    first.run("martlet replication pause");
+    first.paste("martlet replication pause");
     confirm("Add machine " + second.name());
     browser.awaitText("The data is moving");
     browser.reload();
     browser.awaitText("The data is moving");
     open(second);
-    browser.awaitText("begun by " + ServedMachine.USER);
+    browser.awaitText("begun by " + Machine.USER);
     look("machines-moving");
-    first.run("martlet repair resume");
+    first.paste("martlet repair resume");
     browser.awaitNoText("The data is moving");
     assertThat(disks()).containsExactly("d1", "d2", "d3", "d1");
   }
@@ -132,11 +133,11 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("Replace this disk");
     Files.delete(first.disk("d2").resolve("device.json"));
     browser.awaitText("Put an empty disk in its place");
-    first.run(Pasted.line(browser, "martlet disk close"));
+    first.paste(Pasted.line(browser, "martlet disk close"));
     look("disk-replace");
     Files.move(first.disk("d2"), first.disk("broken"));
     Files.createDirectory(first.disk("d2"));
-    first.run(Pasted.line(browser, "martlet disk replace"));
+    first.paste(Pasted.line(browser, "martlet disk replace"));
     browser.awaitText("The disk is online, and has all its data.");
   }
 
@@ -145,9 +146,9 @@ class MachineStepsIT extends AdminCase {
     keyboard.fill(
         "Directory of the new disk", Files.createDirectory(first.disk("spare")).toString());
     browser.keys(Keys.TAB);
-    first.run(Pasted.line(browser, "martlet disk add " + first.disk("spare")));
+    first.paste(Pasted.line(browser, "martlet disk add " + first.disk("spare")));
     confirm("Drain and remove disk d2 of " + first.name(), "Add disk spare");
-    first.run(Pasted.line(browser, "martlet disk remove"));
+    first.paste(Pasted.line(browser, "martlet disk remove"));
     browser.awaitText("The machine has let go of it.");
     assertThat(disks()).containsExactly("d1", "d3", "spare", "d1");
   }
@@ -158,7 +159,7 @@ class MachineStepsIT extends AdminCase {
     keyboard.press(second.name());
     browser.awaitText("Add a disk");
     look("machine");
-    first.run("martlet replication pause");
+    first.paste("martlet replication pause");
     keyboard.press("Remove this machine");
     confirm("Drain and remove machine " + second.name());
     awaitResponse("machines", "all.record.machines[1].disks[0].share === 0");
@@ -168,7 +169,7 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("Keep it after all");
     browser.awaitText("Keep machine " + second.name());
     confirmWith("Keep it", "Keep " + second.name());
-    first.run("martlet repair resume");
+    first.paste("martlet repair resume");
     browser.awaitText("The last change is done");
     JsonNode kept = machines().get(1);
     assertThat(kept.path("presence").asString()).isEqualTo("staying");
@@ -213,15 +214,15 @@ class MachineStepsIT extends AdminCase {
         .containsPattern("with the upload\\s+Peak: \\d+ m?s");
   }
 
-  private void join(ServedMachine machine) throws IOException {
-    String invitation = first.run(Pasted.line(browser, "martlet cluster invite"));
-    machine.serve(invitation.substring(invitation.indexOf("cluster join")).strip(), "d1");
+  private void join(Machine machine) throws IOException {
+    String invitation = first.paste(Pasted.line(browser, "martlet cluster invite"));
+    machine.setUp(invitation.substring(invitation.indexOf("cluster join")).strip()).awaitReady();
   }
 
-  private void open(ServedMachine machine) {
+  private void open(Machine machine) {
     browser.go(machine.console() + "#/cluster/machines/");
-    keyboard.fill("User", ServedMachine.USER);
-    keyboard.fill("Key", ServedMachine.KEY);
+    keyboard.fill("User", Machine.USER);
+    keyboard.fill("Key", Machine.SECRET);
     browser.keys(Keys.ENTER);
   }
 

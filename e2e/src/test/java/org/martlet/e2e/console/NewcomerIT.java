@@ -14,6 +14,7 @@ import org.martlet.cli.status.AccountsCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 import org.openqa.selenium.Keys;
 
 /// Somebody who knows S3 looks at a new server with three directories of one disk.
@@ -32,14 +33,14 @@ class NewcomerIT extends AdminCase {
         .then(api => api.allAccounts())
         .then(report => report.accounts.some(one => one.account == 'AUTH_photos' && one.objects))""";
 
-  private ServedMachine server;
+  private Machine server;
 
   @Test
   void thePagesAndTheCommandsTellTheSame(@TempDir Path root) throws IOException {
-    try (ServedMachine machine = new ServedMachine(root, 52)) {
+    try (Machine machine = ConsoleMachine.of(root, 52, 3)) {
       server = machine;
-      server.serve("cluster init --accept-plain", "d1", "d2", "d3");
-      enter(ServedMachine.USER, ServedMachine.KEY);
+      server.init().awaitReady();
+      enter(Machine.USER, Machine.SECRET);
       String key = (String) browser.await(NEW_OWNER);
       enter("photos:ann", key);
       create("pictures");
@@ -47,7 +48,7 @@ class NewcomerIT extends AdminCase {
       browser.awaitNoText("Other accounts");
       storeTwoVersions(SwiftClient.login(server.url(), "photos:ann", key));
 
-      enter(ServedMachine.USER, ServedMachine.KEY);
+      enter(Machine.USER, Machine.SECRET);
       browser.awaitFor(Duration.ofMinutes(2), IS_SURVEYED);
       browser.reload();
       aNameBelongsToOneAccount();
@@ -130,9 +131,9 @@ class NewcomerIT extends AdminCase {
     browser.size(1440, 1500);
     look("newcomer-health");
     browser.awaitText("Every object has three replicas online.");
-    assertThat(server.run(new StatusCommand()))
+    assertThat(server.call(new StatusCommand()))
         .contains("one file system", "3.0 KiB", "1 current; 2 with earlier versions and parts");
-    assertThat(server.run(new AccountsCommand())).containsPattern("(?m)^ +photos +1 +1 +3.0 KiB");
+    assertThat(server.call(new AccountsCommand())).containsPattern("(?m)^ +photos +1 +1 +3.0 KiB");
   }
 
   private void theLogHasTheServerErrors() throws IOException {
@@ -142,11 +143,11 @@ class NewcomerIT extends AdminCase {
     assertThat(unsupported.statusCode()).isEqualTo(501);
     // Without a majority, the pages' own requests would fail, too.
     browser.go("about:blank");
-    server.run(new DiskCommands(), "close", "d2", "--force");
-    server.run(new DiskCommands(), "close", "d3", "--force");
+    server.call(new DiskCommands(), "close", "d2", "--force");
+    server.call(new DiskCommands(), "close", "d3", "--force");
     HttpResponse<?> failed = owner.get("/logged/o");
     assertThat(failed.statusCode()).isEqualTo(503);
-    server.run(new DiskCommands(), "add", "d2", "d3");
+    server.call(new DiskCommands(), "add", "d2", "d3");
     Waiting.await("the majority", () -> owner.get("/logged/p").statusCode() == 404);
 
     browser.go(server.console() + "#/cluster/log");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,22 +27,22 @@ class TwoDisksIT {
   private static final byte[] BODY = new byte[10_000];
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private ServedMachine server;
+  private Machine server;
   private String removed;
   private String replaced;
   private String current;
 
   @BeforeEach
   void loseADisk(@TempDir Path root) throws IOException {
-    server = new ServedMachine(root, 51);
-    server.serve("cluster init --accept-plain", "d1", "d2");
+    server = ConsoleMachine.of(root, 51, 2);
+    server.init().awaitReady();
     SwiftClient owner = server.client();
     owner.createContainer("kept");
     assertThat(owner.put("/kept/o", BODY).statusCode()).isEqualTo(201);
     removed = key("create ops:gone --operator");
     replaced = key("create ops:ann --operator");
     current = key("new-key ops:ann");
-    server.run("martlet users remove ops:gone");
+    server.paste("martlet users remove ops:gone");
 
     Files.delete(server.disk("d2").resolve("device.json"));
     Waiting.await("the loss of the majority", () -> owner.get("/kept/o").statusCode() == 503);
@@ -75,17 +76,18 @@ class TwoDisksIT {
 
   @Test
   void theDeadDiskIsRemovedInATerminal() throws Exception {
-    assertThat(server.run("martlet status || true")).contains("martlet disk replace d2");
-    assertThat(server.run("martlet disk remove d2 --dead --yes")).contains("has left the cluster");
+    assertThat(server.paste("martlet status || true")).contains("martlet disk replace d2");
+    assertThat(server.paste("martlet disk remove d2 --dead --yes"))
+        .contains("has left the cluster");
     assertRecovered();
   }
 
   @Test
   void theDeadDiskIsReplacedInATerminal() throws Exception {
-    server.run("martlet disk close d2");
+    server.paste("martlet disk close d2");
     Files.move(server.disk("d2"), server.disk("old"));
     Files.createDirectory(server.disk("d2"));
-    server.run("martlet disk replace d2");
+    server.paste("martlet disk replace d2");
     assertRecovered();
   }
 
@@ -94,7 +96,7 @@ class TwoDisksIT {
     Waiting.await("the object", () -> owner.get("/kept/o").statusCode() == 200);
     assertThat(owner.get("/kept/o").body()).isEqualTo(BODY);
     assertOnlyTheCurrentKeyWorks();
-    server.run("martlet cluster apply --yes");
+    server.paste("martlet cluster apply --yes");
   }
 
   private void assertOnlyTheCurrentKeyWorks() throws Exception {
@@ -104,7 +106,7 @@ class TwoDisksIT {
   }
 
   private String key(String command) {
-    String line = server.run("martlet users " + command + " --json 2> /dev/null");
+    String line = server.paste("martlet users " + command + " --json 2> /dev/null");
     return JsonMapper.shared().readTree(line).path("key").asString();
   }
 

@@ -23,6 +23,7 @@ import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -47,9 +48,10 @@ class FullClusterIT {
   private static final double EXHAUSTED = 0.04;
 
   @TempDir private Path root;
-  private final List<SmallMachine> machines = new ArrayList<>();
+  private final List<Machine> machines = new ArrayList<>();
+  private final List<SmallDisks> disks = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
-  private SmallMachine first;
+  private Machine first;
   private S3Client s3;
   private SwiftClient swift;
   private String version;
@@ -83,24 +85,37 @@ class FullClusterIT {
     commandsNameTheLackOfSpace();
   }
 
-  private SmallMachine newMachine() {
+  /// With two small disks and the shipped reserves.
+  private Machine newMachine() throws IOException {
     int number = machines.size() + 1;
-    machines.add(new SmallMachine(root.resolve("m" + number), "127.0.47." + number));
+    disks.add(new SmallDisks(root.resolve("m" + number)));
+    machines.add(
+        new Machine(root.resolve("m" + number), "127.0.47." + number, 0)
+            .add(disks.getLast().newDisk())
+            .add(disks.getLast().newDisk())
+            .set("MARTLET_OBJECT_SERVER__STORE__RESERVE_PERCENT", "1.0")
+            .set("MARTLET_OBJECT_SERVER__STORE__RESERVE_HARD_PERCENT", "0.1")
+            .set("MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_PERCENT", "1.0")
+            .set("MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_HARD_PERCENT", "0.1")
+            .set("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "2 s")
+            .set("MARTLET_OBJECT_SERVER__STORE__COMPACTION_INTERVAL", "2 s")
+            .set("MARTLET_CLUSTER__ERASURE__GRACE", "3 s")
+            .set("MARTLET_CLUSTER__ERASURE__COMMIT_WINDOW", "20 s"));
     return machines.getLast();
   }
 
   private void makeCluster() throws IOException {
     first = newMachine();
-    first.setUp("cluster init --accept-plain");
+    first.init();
     newMachine().join(first);
     newMachine().join(first);
     first.must("cluster apply --yes --erasure 4+2 --default");
     s3 =
         new Tenant(first.url(), "")
-            .s3Builder(SmallMachine.ACCESS_KEY, SmallMachine.SECRET_KEY)
+            .s3Builder(Machine.ACCESS_KEY, Machine.SECRET)
             .overrideConfiguration(sdk -> sdk.retryStrategy(AwsRetryStrategy.doNotRetry()))
             .build();
-    swift = SwiftClient.login(first.url(), "main:admin", SmallMachine.SECRET_KEY);
+    swift = SwiftClient.login(first.url(), "main:admin", Machine.SECRET);
     swift.createContainer("photos");
     swift.createContainer("archive");
     swift.put("/history", new byte[0], "X-History-Location", "archive");
@@ -144,8 +159,8 @@ class FullClusterIT {
   }
 
   private void fillAll(double percent) throws IOException {
-    for (SmallMachine machine : machines) {
-      machine.fill(percent);
+    for (SmallDisks ofMachine : disks) {
+      ofMachine.fill(percent);
     }
   }
 
@@ -177,7 +192,7 @@ class FullClusterIT {
   }
 
   private void oneFullDiskStopsNothing() throws IOException {
-    machines.getLast().fill(0, FULL);
+    disks.getLast().fill(0, FULL);
     awaitStatus("accepts no more objects");
     store("beside");
     everythingIsThere();
@@ -206,7 +221,7 @@ class FullClusterIT {
     assertThat(swift.post("/photos", "X-Container-Meta-State", "full").statusCode()).isEqualTo(204);
     first.must("users create photos:ann --owner --s3-key");
     first.must("users remove photos:ann");
-    swift = SwiftClient.login(first.url(), "main:admin", SmallMachine.SECRET_KEY);
+    swift = SwiftClient.login(first.url(), "main:admin", Machine.SECRET);
     everythingIsThere();
   }
 
@@ -274,20 +289,20 @@ class FullClusterIT {
   }
 
   private long free() {
-    return machines.stream().mapToLong(SmallMachine::free).sum();
+    return disks.stream().mapToLong(SmallDisks::free).sum();
   }
 
   /// The foreign files stay, and one disk lacks what was written beside it.
   private void theClusterGrows() throws IOException {
-    first.must("disk add " + first.newDisk());
+    first.must("disk add " + disks.getFirst().newDisk());
     newMachine().join(first);
     first.must("cluster apply --yes --timeout 240");
     everythingIsThere();
   }
 
   private void aDiskIsDrainedBesideAFullOne() throws IOException {
-    for (SmallMachine machine : machines) {
-      machine.clear();
+    for (SmallDisks ofMachine : disks) {
+      ofMachine.clear();
     }
     newMachine().join(first);
     first.must("cluster apply --yes --timeout 240");
@@ -295,7 +310,7 @@ class FullClusterIT {
     for (String prefix : List.of("a", "b", "c", "d", "e", "f")) {
       store(prefix);
     }
-    machines.getLast().fill(0, FULL);
+    disks.getLast().fill(0, FULL);
     first.must("cluster remove 127.0.47.4 --disk d2");
     first.must("cluster apply --yes --timeout 180");
     everythingIsThere();
@@ -318,7 +333,8 @@ class FullClusterIT {
 
   @AfterEach
   void end() {
-    machines.forEach(SmallMachine::close);
+    machines.forEach(Machine::close);
+    disks.forEach(SmallDisks::close);
     if (s3 != null) {
       s3.close();
     }

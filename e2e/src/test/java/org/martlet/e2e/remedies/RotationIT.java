@@ -24,6 +24,7 @@ import org.martlet.e2e.SwiftClient;
 import org.martlet.launcher.membership.BackupCommand;
 import org.martlet.launcher.membership.ChangeAuthorityCommand;
 import org.martlet.launcher.membership.ChangeSecretCommand;
+import org.martlet.launcher.membership.InviteCommand;
 
 /// The commands that replace the secrets of the README's cluster, while clients use all machines.
 @Tag("remedies")
@@ -195,7 +196,10 @@ class RotationIT extends RemedyCase {
     Path old = Files.copy(first().home().resolve("tls/ca.pem"), first().root().resolve("old.pem"));
     String oldKey = read(first(), "tls/ca.key");
     String oldCertificate = read(machines.getLast(), "tls/server.pem");
-    String oldToken = first().paste("martlet cluster invite 2>/dev/null").strip();
+    String oldToken =
+        first()
+            .must(new InviteCommand())
+            .replaceFirst("(?s).*(martlet cluster join \\S+ \\S+).*", "$1");
     List<SwiftClient> clients = logInEverywhere();
 
     underLoad(() -> clients, () -> machines.get(1).paste("martlet cluster change-ca"));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 
 /// A server with four disks, 2+1, and no operator.
 @Tag("operations")
@@ -23,9 +24,9 @@ class DeadDiskIT {
 
   @Test
   void theDataOfADeadDiskIsWholeAgainWithoutAnOperatorAndTheDiskCanReturn() throws IOException {
-    try (Host host = new Host(root, "127.0.66.1")) {
-      host.settings.put("MARTLET_CLUSTER__DEAD_DISKS__AFTER", "4 s");
-      host.settings.put("MARTLET_CLUSTER__HEALTH__FILL_WARNING_PERCENT", "100");
+    try (Machine host = ThreeMachines.machine(root, "127.0.66.1")) {
+      host.set("MARTLET_CLUSTER__DEAD_DISKS__AFTER", "4 s");
+      host.set("MARTLET_CLUSTER__HEALTH__FILL_WARNING_PERCENT", "100");
       Path third = Files.createDirectory(host.disk("d3"));
       Path fourth = Files.createDirectory(host.disk("d4"));
       host.begin(
@@ -37,25 +38,25 @@ class DeadDiskIT {
       for (int number = 0; number < 16; number++) {
         assertThat(client.put("/photos/" + number, body(number)).statusCode()).isEqualTo(201);
       }
-      assertThat(host.run("cluster apply --part-power 13 --yes"))
+      assertThat(host.must("cluster apply --part-power 13 --yes"))
           .contains("raise the part power of the ring fragments-1 to 13", "0 B in 1 step");
 
       Path dead = ThreeMachines.takeAway(host.disk("d2"));
       await(host, () -> host.log().contains("[drop dead disk d2 of " + host.name() + "] is done"));
 
       assertThat(audit(host)).containsOnlyOnce("cluster:DropDisk");
-      assertThat(host.run("jobs pause dead-disks")).contains("dead-disks is paused");
+      assertThat(host.must("jobs pause dead-disks")).contains("dead-disks is paused");
       // A body that had a fragment on d2 now needs the one that was rebuilt.
-      host.run("disk close d3 --force");
+      host.must("disk close d3 --force");
       assertWhole(client);
-      host.run("disk add d3");
-      host.run("jobs resume dead-disks");
-      assertThat(host.attempt("status").output())
+      host.must("disk add d3");
+      host.must("jobs resume dead-disks");
+      assertThat(host.run("status").output())
           .contains("dead-disks: the disk d2 of " + host.name() + " has left the cluster");
 
       Files.move(dead, host.disk("d2"));
-      assertThat(host.run("disk add d2")).contains("Pending: add disk d2");
-      host.run("cluster apply --yes");
+      assertThat(host.must("disk add d2")).contains("Pending: add disk d2");
+      host.must("cluster apply --yes");
       assertWhole(client);
     }
   }
@@ -75,13 +76,13 @@ class DeadDiskIT {
     }
   }
 
-  private static void await(Host host, BooleanSupplier condition) {
+  private static void await(Machine host, BooleanSupplier condition) {
     assertThat(Waiting.until(Duration.ofMinutes(3), condition::getAsBoolean))
         .as(host::log)
         .isTrue();
   }
 
-  private static String audit(Host host) throws IOException {
+  private static String audit(Machine host) throws IOException {
     StringBuilder all = new StringBuilder();
     try (Stream<Path> files = Files.walk(host.home().resolve("audit"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

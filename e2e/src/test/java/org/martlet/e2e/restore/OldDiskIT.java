@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 
 /// Two machines acknowledge writes. One of them goes back in time, and then meets only the third.
 @Tag("operations")
@@ -22,28 +23,28 @@ class OldDiskIT {
     try (ThreeMachines cluster = new ThreeMachines(root, "127.0.61")) {
       cluster.init();
       cluster.grow();
-      Host b = cluster.b;
+      Machine b = cluster.b;
 
-      b.run("disk close d2 --force");
+      b.must("disk close d2 --force");
       Path replaced = ThreeMachines.takeAway(b.disk("d2"));
       Files.createDirectory(b.disk("d2"));
-      b.run("disk replace d2");
+      b.must("disk replace d2");
       cluster.awaitHealth(cluster.a);
       SwiftClient client = writeWithoutC(cluster);
       ThreeMachines.putBack(replaced, b.disk("d2"));
-      Host.start(List.of(b, cluster.c));
+      Machine.start(List.of(b, cluster.c));
       assertNoStaleReadAndRecovery(cluster, client);
 
       // Only the other machine can know of this.
       b.stop();
       Path machine = b.home().getParent();
       Path snapshot = ThreeMachines.copy(machine, "snapshot");
-      Host.start(List.of(b));
+      Machine.start(List.of(b));
       cluster.awaitHealth(cluster.a);
       client = writeWithoutC(cluster);
       ThreeMachines.putBack(snapshot, machine);
-      Host.start(List.of(cluster.c));
-      Host.start(List.of(b));
+      Machine.start(List.of(cluster.c));
+      Machine.start(List.of(b));
       assertNoStaleReadAndRecovery(cluster, client);
     }
   }
@@ -69,11 +70,11 @@ class OldDiskIT {
         assertThat(response.body()).as(name).isEqualTo(cluster.ledger.get(name));
       }
     }
-    assertThat(cluster.b.attempt("status").output()).containsPattern("d2.*no vote");
+    assertThat(cluster.b.run("status").output()).containsPattern("d2.*no vote");
     assertThat(cluster.b.log()).contains("d2 was replaced, or is an old image of itself");
     assertThat(cluster.c.log()).doesNotContain("old image");
 
-    Host.start(List.of(cluster.a));
+    Machine.start(List.of(cluster.a));
     cluster.awaitHealth(cluster.a);
     cluster.assertLedger(cluster.c);
   }

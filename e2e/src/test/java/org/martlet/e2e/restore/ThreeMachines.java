@@ -14,21 +14,22 @@ import java.util.TreeMap;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 
 /// The cluster of the README, and a ledger of what it has acknowledged.
 final class ThreeMachines implements AutoCloseable {
-  final Host a;
-  final Host b;
-  final Host c;
-  final List<Host> all;
+  final Machine a;
+  final Machine b;
+  final Machine c;
+  final List<Machine> all;
   final Map<String, byte[]> ledger = new TreeMap<>();
   private final Random random = new Random(1);
 
   /// @param network the first three numbers of the addresses, which no other test has
   ThreeMachines(Path root, String network) throws IOException {
-    a = new Host(root.resolve("a"), network + ".1");
-    b = new Host(root.resolve("b"), network + ".2");
-    c = new Host(root.resolve("c"), network + ".3");
+    a = machine(root.resolve("a"), network + ".1");
+    b = machine(root.resolve("b"), network + ".2");
+    c = machine(root.resolve("c"), network + ".3");
     all = List.of(a, b, c);
   }
 
@@ -40,15 +41,15 @@ final class ThreeMachines implements AutoCloseable {
   void grow() throws IOException {
     String join = a.invitation();
     List.of(b, c).forEach(host -> host.begin(join + " --serve" + host.options()));
-    List.of(b, c).forEach(Host::awaitReady);
-    a.run("cluster apply --erasure 4+2 --default --yes");
+    List.of(b, c).forEach(Machine::awaitReady);
+    a.must("cluster apply --erasure 4+2 --default --yes");
     a.client().createContainer("photos");
     write(a, "coded", 2_000_000);
     write(a, "small", 100);
     awaitHealth(a);
   }
 
-  void write(Host through, String name, int bytes) throws IOException {
+  void write(Machine through, String name, int bytes) throws IOException {
     write(through.client(), name, bytes);
   }
 
@@ -59,7 +60,7 @@ final class ThreeMachines implements AutoCloseable {
     ledger.put(name, body);
   }
 
-  void assertLedger(Host through) throws IOException {
+  void assertLedger(Machine through) throws IOException {
     SwiftClient client = through.client();
     for (Map.Entry<String, byte[]> entry : ledger.entrySet()) {
       HttpResponse<byte[]> response = client.get("/photos/" + entry.getKey());
@@ -69,14 +70,14 @@ final class ThreeMachines implements AutoCloseable {
     assertThat(client.list("photos")).containsExactlyElementsOf(ledger.keySet());
   }
 
-  void awaitHealth(Host through) {
+  void awaitHealth(Machine through) {
     String[] last = {""};
     boolean healthy =
         Waiting.until(
             Duration.ofMinutes(3),
             () -> {
               Waiting.pause(Duration.ofSeconds(2));
-              MartletProcess.Finished status = through.attempt("status");
+              MartletProcess.Finished status = through.run("status");
               last[0] = status.output();
               return status.exitCode() == 0 && !status.output().contains("no vote");
             });
@@ -103,6 +104,15 @@ final class ThreeMachines implements AutoCloseable {
 
   @Override
   public void close() {
-    all.forEach(Host::close);
+    all.forEach(Machine::close);
+  }
+
+  /// One with two disks, which encrypts all objects.
+  static Machine machine(Path root, String address) throws IOException {
+    Files.createDirectories(root.resolve("d1"));
+    Files.createDirectories(root.resolve("d2"));
+    return new Machine(root, address, 2)
+        .set("MARTLET_PROXY_SERVER__ENCRYPTION__OBJECTS", "all")
+        .set("MARTLET_REPLICATOR__REPLICATION__INTERVAL", "10 s");
   }
 }

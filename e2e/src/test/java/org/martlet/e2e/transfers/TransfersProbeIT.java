@@ -11,9 +11,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -25,9 +27,9 @@ class TransfersProbeIT {
   private static final List<String> BUCKETS = List.of("coded", "replicated");
 
   @TempDir private Path root;
-  private Server a;
-  private Server b;
-  private Server c;
+  private Machine a;
+  private Machine b;
+  private Machine c;
   private Ext4Image disk;
   private S3Client s3;
 
@@ -46,24 +48,24 @@ class TransfersProbeIT {
   }
 
   private void makeCluster() throws IOException {
-    a = new Server(root.resolve("a"), "127.0.40.1");
-    b = new Server(root.resolve("b"), "127.0.40.2");
-    c = new Server(root.resolve("c"), "127.0.40.3");
+    a = machine(root.resolve("a"), "127.0.40.1");
+    b = machine(root.resolve("b"), "127.0.40.2");
+    c = machine(root.resolve("c"), "127.0.40.3");
     disk = Ext4Image.create(root.resolve("image"), root.resolve("c/d2"), 2L << 30, "defaults");
-    a.setUp("cluster init --accept-plain");
-    for (Server other : List.of(b, c)) {
-      other.setUp(a.run("cluster invite").replaceFirst("(?s).*(cluster join \\S+ \\S+).*", "$1"));
+    a.init();
+    for (Machine other : List.of(b, c)) {
+      other.join(a);
     }
-    assertThat(a.run("cluster apply --yes --erasure 4+2 --default"))
+    assertThat(a.must("cluster apply --yes --erasure 4+2 --default"))
         .containsPattern("if a machine fails +nothing is lost, and all requests are served");
     s3 =
         new Tenant(a.url(), "")
-            .s3Builder(Server.ACCESS_KEY, Server.SECRET_KEY)
+            .s3Builder(Machine.ACCESS_KEY, Machine.SECRET)
             .httpClientBuilder(Apache5HttpClient.builder().socketTimeout(Duration.ofMinutes(3)))
             .overrideConfiguration(sdk -> sdk.retryStrategy(AwsRetryStrategy.doNotRetry()))
             .build();
-    a.await("status", "The cluster is healthy");
-    SwiftClient swift = SwiftClient.login(a.url(), "main:admin", Server.SECRET_KEY);
+    await("status", "The cluster is healthy");
+    SwiftClient swift = SwiftClient.login(a.url(), "main:admin", Machine.SECRET);
     assertThat(swift.put("/replicated", new byte[0], "X-Storage-Policy", "Policy-0").statusCode())
         .isEqualTo(201);
     swift.createContainer("coded");
@@ -71,7 +73,7 @@ class TransfersProbeIT {
       s3.putObject(
           put -> put.bucket(bucket).key(Transfers.STORED), RequestBody.fromBytes(Transfers.BODY));
     }
-    a.await("where /AUTH_main/coded/" + Transfers.STORED, "6 of 6 fragments");
+    await("where /AUTH_main/coded/" + Transfers.STORED, "6 of 6 fragments");
   }
 
   private void aMachineIsPaused() throws Exception {
@@ -80,7 +82,7 @@ class TransfersProbeIT {
     transfers.finish();
     transfers.check();
     c.signal("CONT");
-    a.await("status", "The cluster is healthy");
+    await("status", "The cluster is healthy");
   }
 
   /// Each time, the machine that was away has nothing of the uploads. So the first one must have
@@ -91,18 +93,18 @@ class TransfersProbeIT {
     first.finish();
     assertThat(a.log()).contains("coded/killed-plain lacks the fragments");
     b.close();
-    c.start();
+    c.begin("serve").awaitStart();
     first.check();
 
     // These begin without one machine, and lose another one when that is back.
     Transfers second = new Transfers(s3, BUCKETS, "in-turn");
-    b.start();
+    b.begin("serve").awaitStart();
     c.close();
     second.finish();
     assertThat(a.log()).contains("replicated/in-turn-plain is on too few devices");
     second.check();
-    c.start();
-    a.await("status", "The cluster is healthy");
+    c.begin("serve").awaitStart();
+    await("status", "The cluster is healthy");
   }
 
   private void aDiskFails() throws Exception {
@@ -115,11 +117,23 @@ class TransfersProbeIT {
   @AfterEach
   void end() {
     if (disk != null) {
-      List.of(a, b, c).forEach(Server::close);
+      List.of(a, b, c).forEach(Machine::close);
       disk.close();
     }
     if (s3 != null) {
       s3.close();
     }
+  }
+
+  /// A pause must outlast the timeouts, so these are shorter than in other tests.
+  private static Machine machine(Path root, String address) {
+    return new Machine(root, address, 2)
+        .set("MARTLET_PROXY_SERVER__BACKEND__NODE_TIMEOUT", "20 s")
+        .set("MARTLET_PROXY_SERVER__OBJECTS__STALL_TIMEOUT", "6 s");
+  }
+
+  /// Waits until a command prints something.
+  private void await(String command, String text) {
+    Waiting.until(Duration.ofMinutes(2), () -> a.run(command).output().contains(text));
   }
 }

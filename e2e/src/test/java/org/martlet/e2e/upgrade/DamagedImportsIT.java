@@ -22,6 +22,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.MartletProcess.Finished;
+import org.martlet.e2e.machine.Machine;
 import org.martlet.e2e.sources.RealMartlet;
 import software.amazon.awssdk.services.s3.S3Client;
 import tools.jackson.databind.JsonNode;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.MartletProcess.Finished;
+import org.martlet.e2e.machine.Machine;
 
 /// The home and the disks of a cluster of one machine with [StoredData], in an archive that never
 /// changes. `main COMMIT` lets that commit write another one.

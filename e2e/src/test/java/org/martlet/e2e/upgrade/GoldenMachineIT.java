@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.machine.Machine;
 
 /// Guards the stored formats together, also in a checkout that cannot build an earlier release.
 class GoldenMachineIT {

@@ -13,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.Machine;
 
 /// A tenant that writes, overwrites and deletes objects without a pause. It reads and lists each
 /// change at once, through another proxy. No request may fail.

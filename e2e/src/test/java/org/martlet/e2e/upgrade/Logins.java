@@ -3,6 +3,7 @@ package org.martlet.e2e.upgrade;
 import java.util.HashMap;
 import java.util.Map;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Machine;
 
 /// Logs each user in once, and takes the token to every proxy, of whichever release.
 final class Logins {

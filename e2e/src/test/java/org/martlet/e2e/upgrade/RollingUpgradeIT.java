@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.machine.Machine;
 
 /// Three machines of an earlier release get this build one after the other, as
 /// `docs/run/upgrade.md` says, while two tenants work.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 
