@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,18 +20,6 @@ import org.martlet.e2e.MartletProcess;
 class FirstClusterIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
   private static final List<String> FIRST = List.of("Prepare each machine", "Make the cluster");
-  private static final Pattern KEY = Pattern.compile("^ +key +(\\S+)$", Pattern.MULTILINE);
-
-  /// Logs in at the machine's own proxy, with the authority of its own home.
-  private static final String SESSION =
-      """
-      export CURL_CA_BUNDLE=/var/lib/martlet/tls/ca.pem
-      host=$(hostname -I | cut -d ' ' -f 1)
-      key='%s'
-      token=$(curl -fsS -D - -H 'X-Auth-User: main:admin' -H "X-Auth-Key: $key" \\
-        https://$host:8080/auth/v1.0 | tr -d '\\r' | sed -n 's/^X-Auth-Token: //Ip')
-      swift() { curl -fsS --fail-early -H "X-Auth-Token: $token" "${@:2}" "https://$host:8080/v1/AUTH_main/$1"; }
-      """;
 
   @TempDir Path work;
 
@@ -48,9 +34,7 @@ class FirstClusterIT {
         // It makes what the package has.
         operator.type(machine, MartletProcess.home().resolve("etc/install").toString());
       }
-      Matcher key = KEY.matcher(operator.follow("install", b -> FIRST.contains(b.chapter())));
-      assertThat(key.find()).as("init shows the operator's key").isTrue();
-      String session = SESSION.formatted(key.group(1));
+      String session = Client.session(operator.follow("install", b -> FIRST.contains(b.chapter())));
       operator.type("s3", session + "swift old -X PUT; swift 'old/[1-30]' -X PUT -d content");
 
       operator.follow("install", block -> !FIRST.contains(block.chapter()));
