@@ -5,26 +5,42 @@ import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.Rate;
 
-/// A restore that has not ended, in the operators' list.
+/// The last restore of a bucket, in the operators' list.
 record ListedRestore(RestoreStore store, RestoreJob seen, Runnable wake) implements ListedJob {
+
+  private static final JobStatus.Control ENDED = JobStatus.Control.impossible("it has ended");
 
   @Override
   public JobStatus status() {
     Restore restore = seen.last();
     RestoreTally tally = restore.progress().tally();
-    JobStatus.State active =
-        restore.note().isEmpty() ? JobStatus.State.RUNNING : JobStatus.State.WAITING;
+    boolean isCancelled = restore.state() == Restore.State.CANCELLED;
     return new JobStatus(
         String.join("/", RestoreJobs.KIND, seen.account(), seen.bucket()),
-        seen.isRunning() ? active : JobStatus.State.PAUSED,
+        state(),
         new JobStatus.Figures("objects", tally.examined(), null, tally.failed(), null),
-        restore.note(),
+        isCancelled && restore.note().isEmpty() ? "it was cancelled" : restore.note(),
         new Rate(null, seen.objectsPerSecond(), null),
-        new JobStatus.Controls(
-            restore.state() == Restore.State.CANCELLING
-                ? JobStatus.Control.impossible("it is being cancelled")
-                : JobStatus.Control.lasts("until you resume it, also across restarts"),
-            JobStatus.Control.lasts("also for the next restores of this bucket")));
+        restore.hasEnded() ? new JobStatus.Controls(ENDED, ENDED) : controls());
+  }
+
+  /// It is never `FAILED`, which would offer a resume: its owner reads the report, and decides.
+  private JobStatus.State state() {
+    if (seen.last().hasEnded()) {
+      return JobStatus.State.DONE;
+    }
+    if (!seen.isRunning()) {
+      return JobStatus.State.PAUSED;
+    }
+    return seen.last().note().isEmpty() ? JobStatus.State.RUNNING : JobStatus.State.WAITING;
+  }
+
+  private JobStatus.Controls controls() {
+    return new JobStatus.Controls(
+        seen.last().state() == Restore.State.CANCELLING
+            ? JobStatus.Control.impossible("it is being cancelled")
+            : JobStatus.Control.lasts("until you resume it, also across restarts"),
+        JobStatus.Control.lasts("also for the next restores of this bucket"));
   }
 
   @Override

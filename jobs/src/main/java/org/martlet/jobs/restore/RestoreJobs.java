@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.model.ObjectPath;
@@ -30,6 +31,9 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
 
   /// An opening is written before its restore. After so long without one, its start has failed.
   private static final Duration ABANDONED = Duration.ofHours(1);
+
+  /// Of the restores that have ended, only the latest are listed.
+  private static final int MAX_ENDED = 20;
 
   private final SmallObjects objects;
   private final Function<ObjectPath, VersionedBucket> buckets;
@@ -100,6 +104,10 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
     if (meant
         .map(Restore::hasEnded)
         .orElse(begun.plus(ABANDONED).isBefore(WitnessedClock.proven(clock)))) {
+      Optional<Instant> end = meant.flatMap(Restore::ended);
+      if (end.isPresent()) {
+        store.noteEnd(end.get());
+      }
       objects.delete(opening);
     } else if (meant.isPresent()) {
       take(store, job.orElseThrow());
@@ -121,10 +129,17 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
 
   @Override
   public List<ListedJob> list() throws InterruptedException {
-    return FewAtOnce.found(
-        openings("").stream().map(this::storeOf).distinct().toList(),
-        History.AT_ONCE,
-        this::listed);
+    // In this order, a restore that ends meanwhile is not missed.
+    List<String> open = openings("");
+    List<String> ended = objects.list(RestoreStore.ENDED, "", MAX_ENDED);
+    List<RestoreStore> stores =
+        Stream.concat(
+                open.stream().map(this::storeOf),
+                ended.stream().map(name -> new RestoreStore(objects, name.split("/")[2], clock)))
+            .distinct()
+            .limit(MAX_LISTED)
+            .toList();
+    return FewAtOnce.found(stores, History.AT_ONCE, this::listed);
   }
 
   @Override
@@ -136,10 +151,11 @@ public final class RestoreJobs implements StoredJobs, AutoCloseable {
   }
 
   private Optional<ListedJob> listed(RestoreStore store) throws InterruptedException {
+    Instant oldest = clock.instant().minus(RestoreStore.LISTED);
     return store
         .job()
         .read()
-        .filter(job -> !job.last().hasEnded())
+        .filter(job -> job.last().ended().map(oldest::isBefore).orElse(true))
         .map(job -> new ListedRestore(store, job, rounds::wake));
   }
 

@@ -2,6 +2,7 @@ package org.martlet.jobs.restore;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,12 @@ import tools.jackson.databind.ObjectReader;
 record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
 
   static final String OPEN = "open/";
+  static final String ENDED = "ended/";
+
+  /// How long operators see a restore in the list of jobs after its end.
+  static final Duration LISTED = Duration.ofDays(1);
+
+  private static final long LAST_SECOND = 999_999_999_999L;
   private static final int ATTEMPTS = 20;
 
   /// An undo that begins on the last day has time to end.
@@ -55,6 +62,15 @@ record RestoreStore(SmallObjects objects, String key, InstantSource clock) {
   /// The name by which proxies find a restore that has work left.
   String opening(Restore restore) {
     return OPEN + id(restore);
+  }
+
+  /// Leaves a name by which the list of jobs finds a restore that has ended. The latest sort first.
+  void noteEnd(Instant end) throws InterruptedException {
+    Instant until = end.plus(LISTED);
+    if (until.isAfter(clock.instant())) {
+      String name = ENDED + (LAST_SECOND - end.getEpochSecond()) + "/" + key;
+      objects.write(name, new byte[0], Optional.of(until));
+    }
   }
 
   StoredDocument<RestorePage> page(Restore restore, long number) {

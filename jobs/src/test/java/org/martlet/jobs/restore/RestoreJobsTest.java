@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.json.Golden;
 import org.martlet.common.lifecycle.Days;
@@ -142,8 +143,26 @@ class RestoreJobsTest {
     world.turn();
 
     assertThat(bucket.shown()).containsKey("a");
-    assertThat(world.jobs.list()).isEmpty();
+    assertThat(world.jobs.list().getFirst().status().state()).isEqualTo(JobStatus.State.DONE);
     assertThat(world.user().overview("").restores()).isEmpty();
+  }
+
+  @Test
+  void aFinishedRestoreStaysInTheListOfJobsForADay() throws Exception {
+    Instant empty = world.mark();
+    world.put("a");
+    restore(empty);
+    restore(world.mark());
+
+    world.clock.advance(Duration.ofHours(23));
+    assertThat(world.jobs.list()).hasSize(1);
+    JobStatus listed = world.jobs.list().getFirst().status();
+    assertThat(listed.name()).isEqualTo("restore/AUTH_test/photos");
+    assertThat(listed.state()).isEqualTo(JobStatus.State.DONE);
+    assertThat(listed.controls().pause().possible()).isFalse();
+
+    world.clock.advance(Duration.ofHours(1));
+    assertThat(world.jobs.list()).isEmpty();
   }
 
   @Test
