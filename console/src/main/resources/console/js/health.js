@@ -8,7 +8,7 @@ import { stateOf, works } from './machines/model.js';
 import { linkTo } from './machines/parts.js';
 import { Problems } from './machines/problems.js';
 import { link } from './place.js';
-import { count, size, sizeText, when } from './words.js';
+import { count, exactly, size, sizeText, when } from './words.js';
 
 const REASONS = 3;
 
@@ -115,7 +115,7 @@ export function Health({ status, fault }) {
   const { devices, nodes, copies } = status;
   return html`<div class="say"><h1>${fault ? 'The state of the cluster is not known.' : `${sentence(status)} ${copies.now}`.replaceAll(' %', '\u00a0%')}</h1>
       ${!fault && html`<p>${[copies.later, ...status.erasure.map(policy => policy.text)].join(' ').trim()}</p>`}
-      <p>${fault ? html`The information below is from ${when(new Date(status.time))}. ${fault}` : `${count(nodes.length, 'server')} and ${count(devices.length, 'disk')}, checked at ${new Date(status.time).toLocaleTimeString()}`}</p></div>
+      <p>${fault ? html`The information below is from ${when(new Date(status.time))}. ${fault}` : `${count(nodes.length, 'server')} and ${count(devices.length, 'disk')}, checked ${exactly(status.time)}`}</p></div>
     <${Problems} status=${status} />
     <div class="halves"><${Disks} devices=${devices} /><${Replication} ...${status} /></div><${ErasureCoding} policies=${status.erasure} /><${Space} ...${status} /><${Objects} ...${status} /><${Lately} /><${Table} devices=${devices} />`;
 }

@@ -4,7 +4,7 @@ import { html, Icon } from './html.js';
 import { recentLog } from './page/operations.js';
 import { Levels } from './levels.js';
 import { go, link } from './place.js';
-import { count, shown } from './words.js';
+import { count, exactly, shown } from './words.js';
 
 const EVERY = 10_000;
 const here = path => ({ page: 'cluster', container: 'log', path });
@@ -20,7 +20,7 @@ function Entry({ entry: { time, count: times, level, logger, message, error, txn
   const grave = level === 'error', names = servers.slice(0, 3).join(', ') + (servers.length > 3 ? ` and ${servers.length - 3} more` : '');
   return html`<li><span class=${'level ' + (grave ? 'critical' : 'warning')}><${Icon} name=${grave ? 'bad' : 'warn'} />${grave ? 'Error' : 'Warning'}</span>
     <div><b>${shown(message)}</b>${error && html`<p>${shown(error)}</p>`}
-      <p class="small"><time datetime=${time}>${new Date(time).toLocaleString()}</time>${times > 1 && html` <strong>${times.toLocaleString()} times</strong>`} · ${shown(names)} · ${shown(logger.slice(logger.lastIndexOf('.') + 1))}
+      <p class="small"><time datetime=${time}>${exactly(time)}</time>${times > 1 && html` <strong>${times.toLocaleString()} times</strong>`} · ${shown(names)} · ${shown(logger.slice(logger.lastIndexOf('.') + 1))}
         ${txn && html` · <a href=${link(here(txn))}>${shown(txn)}</a>`}</p></div></li>`;
 }
 

@@ -14,14 +14,19 @@ export const count = (n, one, many = one + 's') => `${n.toLocaleString()} ${n ==
 // Times in listings are UTC, but do not say so.
 export const moment = text => new Date(/Z$|GMT$/.test(text) ? text : text + 'Z');
 
-export function when(date) {
-  const now = new Date(), time = date.toLocaleTimeString(undefined, { hour: '2-digit', minute: '2-digit' });
-  const days = Math.round((new Date(date).setHours(0, 0, 0, 0) - new Date(now).setHours(0, 0, 0, 0)) / 86_400_000);
-  if (days === 0) return `today, ${time}`;
-  if (days === -1) return `yesterday, ${time}`;
-  if (days === 1) return `tomorrow, ${time}`;
-  return date.toLocaleDateString(undefined, { day: 'numeric', month: 'short', year: 'numeric' });
+// The console writes every date in this way, in the browser's language and time zone.
+function dated(date, seconds) {
+  const time = date.toLocaleTimeString(undefined, { hour: '2-digit', minute: '2-digit', second: seconds });
+  const days = Math.round((new Date(date).setHours(0, 0, 0, 0) - new Date().setHours(0, 0, 0, 0)) / 86_400_000);
+  const day = ['yesterday', 'today', 'tomorrow'][days + 1]
+    ?? date.toLocaleDateString(undefined, { day: 'numeric', month: 'short', year: 'numeric' });
+  return `${day}, ${time}`;
 }
+
+export const when = date => dated(new Date(date));
+
+// With seconds, where they tell versions or log lines apart.
+export const exactly = date => dated(new Date(date), '2-digit');
 
 export function lasting(seconds) {
   if (seconds < 90) return 'about a minute';

@@ -22,6 +22,7 @@ import { useLeavingQuestion } from './leaving.js';
 import { lifecycle } from './lifecycle.js';
 import { policy } from './policy.js';
 import { quota } from './quota.js';
+import { replication } from './replication.js';
 import { Section } from './section.js';
 import { storage } from './storage.js';
 import { head, post } from './stored.js';
@@ -33,7 +34,10 @@ import { website } from './website.js';
 
 const GROUPS = [
   { title: 'Access', settings: [acl, policy, publicAccessBlock, ownership] },
-  { title: 'Keeping and removing', settings: [storage, encryption, versioning, objectLock, lifecycle, quota] },
+  {
+    title: 'Keeping and removing',
+    settings: [storage, encryption, versioning, objectLock, lifecycle, replication, quota],
+  },
   { title: 'Browsers and other programs', settings: [website, cors, events, inventory] },
   { title: 'Labels', settings: [tags, metadata] },
 ];

@@ -9,8 +9,9 @@ import { useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
 import { s3 } from '../s3/client.js';
 import { element, parse, textOf, write } from '../s3/xml.js';
+import { exactly } from '../words.js';
 import { Check, Fact, inFuture, localTime } from './controls.js';
-import { exactly, partOf } from './model.js';
+import { partOf } from './model.js';
 
 /** @import { Asked, StoredFile } from './model.js' */
 /** @typedef {{mode: string, until: Date} | null} Retention null if there is none, or if it is over */

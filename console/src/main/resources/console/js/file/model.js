@@ -13,6 +13,3 @@
 /** @type {(file: StoredFile, part: string) => import('../s3/client.js').Target} */
 export const partOf = ({ account, container, name, version }, part) =>
   ({ account, bucket: container, key: name, query: { [part]: '', versionId: version } });
-
-/** @param {Date} date */
-export const exactly = date => date.toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });

@@ -9,9 +9,8 @@ import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useAction } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
-import { moment, sizeText } from '../words.js';
+import { exactly, moment, sizeText } from '../words.js';
 import { Lock } from './lock.js';
-import { exactly } from './model.js';
 import { Tags } from './tags.js';
 
 /** @import { StoredFile, Version } from './model.js' */

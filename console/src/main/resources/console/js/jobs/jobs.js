@@ -9,6 +9,7 @@ import { Field } from '../page/controls.js';
 import { Loaded, messageOf } from '../page/loaded.js';
 import { Table } from '../page/table.js';
 import { count, lasting, shown, sizeText } from '../words.js';
+import { purposeOf } from './purposes.js';
 
 /**
  * @typedef {{possible: boolean, text: string}} Control
@@ -76,12 +77,19 @@ function remark({ state, note: text, controls: { pause } }) {
   return text || (pause.possible || state === 'done' ? '' : `No pause: ${pause.text}.`);
 }
 
+/** @param {Job} job */
+const isService = job => job.servers.length > 0;
+
+/** One that has failed still needs an operator. @param {Job} job */
+const isFinished = job => !isService(job) && job.state === 'done';
+
 export function Jobs() {
   const state = usePolled(listJobs, 5);
   /** @param {Job} job */
   const row = job => [
     html`<b>${shown(job.name)}</b>${' '}
       ${job.servers.length > 1 && html`<span class="soft">on ${job.servers.length} servers</span>`}
+      <div class="purpose">${purposeOf(job.name)}</div>
       <div class="soft">${shown(remark(job))}</div>`,
     html`<span class=${['paused', 'failed'].includes(job.state) ? 'wrong' : ''}>${job.state}</span>`,
     progressText(job.progress),
@@ -95,6 +103,7 @@ export function Jobs() {
       <p>A job has an end. Services run on every server, and most share the limits of replication.</p></div>
     <${Loaded} state=${state} what="jobs and services">${(/** @type {Listing} */ { jobs, missing }) => html`
       ${missing.map(what => html`<p class="wrong">Missing: ${shown(what)}</p>`)}
-      ${table('Jobs', jobs.filter(job => job.servers.length === 0))}
-      ${table('Services', jobs.filter(job => job.servers.length > 0))}`}<//>`;
+      ${table('Jobs', jobs.filter(job => !isService(job) && !isFinished(job)))}
+      ${jobs.some(isFinished) && table('Finished jobs', jobs.filter(isFinished))}
+      ${table('Services', jobs.filter(isService))}`}<//>`;
 }

@@ -6,7 +6,7 @@ import { confirmed } from '../page/confirm.js';
 import { json } from '../page/json.js';
 import { messageOf } from '../page/loaded.js';
 import { Table } from '../page/table.js';
-import { count, lasting, shown, sizeText } from '../words.js';
+import { count, lasting, shown, sizeText, when } from '../words.js';
 
 /**
  * @typedef {{changes: number, bytes: number, oldest_seconds: number, silent_devices: number}} Backlog
@@ -19,9 +19,6 @@ import { count, lasting, shown, sizeText } from '../words.js';
 const SENDING = [['Bucket'], ['State', ''], ['Backlog'], ['Behind'], ['Actions', '']];
 const RECEIVING = [['Bucket'], ['Id'], ['Keeps tombstones since']];
 const TROUBLE = ['broken', 'stuck', 'paused', 'incomplete'];
-
-/** @param {string | undefined} moment */
-const date = moment => (moment ? new Date(moment).toLocaleString() : '');
 
 /** @param {Backlog} backlog */
 function backlogText({ changes, bytes, silent_devices: silent }) {
@@ -79,7 +76,8 @@ function tables({ mirrors: { sending, receiving, more, unknown } }) {
   if (unknown) return html`<p class="wrong">Their state is unknown: ${shown(unknown)}</p>`;
   return html`${table('From this cluster', SENDING, sending.map(row))}
     ${more && html`<p class="soft">These need the most attention. <code>martlet mirror status</code> lists all.</p>`}
-    ${table('To this cluster', RECEIVING, receiving.map(one => [shown(one.bucket), one.id, date(one.held_since)]))}`;
+    ${table('To this cluster', RECEIVING, receiving.map(one =>
+      [shown(one.bucket), one.id, one.held_since ? when(one.held_since) : '']))}`;
 }
 
 /** @param {{status?: {mirrors: Overview}, fault: string}} props */

@@ -1,14 +1,14 @@
 // @ts-check
 // The table of access keys.
 import { html } from '../html.js';
-import { shown, when } from '../words.js';
+import { exactly, shown, when } from '../words.js';
 import { bucketOf } from './limits.js';
 
 /** @import {Key} from './calls.js' */
 
 /** @type {(time: string | null | undefined, otherwise?: string) => unknown} */
 const moment = (time, otherwise) => (time
-  ? html`<time datetime=${time} title=${new Date(time).toLocaleString()}>${when(new Date(time))}</time>`
+  ? html`<time datetime=${time} title=${exactly(time)}>${when(new Date(time))}</time>`
   : html`<span class="soft">${otherwise}</span>`);
 
 /** @param {Key} key */

@@ -35,6 +35,3 @@ export const OUTCOMES = {
 /** @param {Record<string, number>} tally */
 export const tallyText = tally => Object.entries(OUTCOMES).filter(([outcome]) => tally[outcome] > 0)
   .map(([outcome, words]) => `${tally[outcome].toLocaleString()} ${words}`).join(', ') || 'no change';
-
-/** @param {string} time */
-export const exactly = time => new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });

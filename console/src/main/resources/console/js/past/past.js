@@ -11,8 +11,8 @@ import { Loaded, messageOf } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
 import { Table } from '../page/table.js';
 import { go, link } from '../place.js';
-import { lastPart, shown, sizeText } from '../words.js';
-import { exactly, get, post } from './calls.js';
+import { exactly, lastPart, shown, sizeText } from '../words.js';
+import { get, post } from './calls.js';
 import { askWithPlan } from './plan.js';
 import { Restores } from './restores.js';
 import { PausedRules } from './rules.js';
@@ -64,7 +64,7 @@ function Contents({ place }) {
       ...objects.filter(entry => entry.name !== place.folder).map(entry => fileRow(place, entry))]} />
     ${!folders.length && !objects.length && html`<p class="soft">
       ${next ? 'Nothing so far: see the next page.' : 'Nothing was here at that time.'}</p>`}`;
-  return html`<section><h2>${shown(`${place.container}/${place.folder}`)} on ${exactly(place.time)}</h2>
+  return html`<section><h2>${shown(`${place.container}/${place.folder}`)} as of ${exactly(place.time)}</h2>
     <${Loaded} state=${state} what="the files">${table}<//>${pager}</section>`;
 }
 

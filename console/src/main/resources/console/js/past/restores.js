@@ -6,8 +6,8 @@ import { confirmed } from '../page/confirm.js';
 import { Loaded } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
 import { Table } from '../page/table.js';
-import { shown } from '../words.js';
-import { exactly, get, post, tallyText } from './calls.js';
+import { exactly, shown } from '../words.js';
+import { get, post, tallyText } from './calls.js';
 import { askWithPlan, StepTable } from './plan.js';
 
 /** @import { Overview, Restore, Steps, Target } from './calls.js' */

@@ -49,6 +49,11 @@ class BucketHistoryIT extends AdminCase {
     put("bad", "papers/report.txt", "papers/ransom.txt", "outside");
     client.delete("/bad-day/papers/%3Cb%3Ea+b%20&.txt");
 
+    assertThat(
+            browser.run(
+                "return import('./js/words.js').then(({ when }) => when('2020-06-15T12:00Z'))"))
+        .asString()
+        .containsPattern("2020, \\d\\d:\\d\\d");
     keyboard.press("History");
     browser.awaitText("Nothing was here at that time.");
     browser.run(
@@ -87,6 +92,7 @@ class BucketHistoryIT extends AdminCase {
     keyboard.press("Undo");
     browser.awaitText("replaced");
     assertThat(client.get("/bad-day/papers/report.txt").body()).asString().isEqualTo("bad");
+    browser.await("/papers\\/ as of (today|yesterday), \\d/.test(document.body.innerText)");
     look("history");
     browser.size(390, 800);
     look("history-phone");
@@ -96,5 +102,13 @@ class BucketHistoryIT extends AdminCase {
     keyboard.press("Resume the rules");
     keyboard.press("Resume");
     browser.awaitNoText("has paused");
+
+    browser.size(1440, 900);
+    asOperator("#/files/");
+    browser.press("Cluster");
+    browser.press("Jobs");
+    browser.await(
+        "/Finished jobs.*restore\\/test\\/bad-day.*Services/s.test(document.body.innerText)");
+    look("jobs-finished");
   }
 }

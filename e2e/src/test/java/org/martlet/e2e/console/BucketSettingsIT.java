@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.e2e.LocalMirror;
+import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 
 /// The settings of a bucket, by keyboard, and what the APIs show of them afterwards.
@@ -56,6 +58,22 @@ class BucketSettingsIT extends BucketCase {
     assertThat(stored("ownershipControls")).contains("BucketOwnerEnforced");
     look("bucket-policy");
     theEditorFindsTheLineOfARefusalInAnyText();
+  }
+
+  @Test
+  void aReplicatedBucketSaysWhereItGoes() {
+    bucket = "settings-mirrored";
+    try (var s3 = new Tenant(cluster.url(), "test").s3()) {
+      LocalMirror.create(s3, bucket);
+      visit();
+      browser.awaitText("Replicated to settings-mirrored-copy");
+      awaitIn(unfold("Replication"), "All files go to settings-mirrored-copy.");
+      look("bucket-replication");
+
+      s3.deleteBucketReplication(delete -> delete.bucket(bucket));
+      visit();
+      awaitIn(unfold("Replication"), "This bucket has no replication rules.");
+    }
   }
 
   private void theEditorFindsTheLineOfARefusalInAnyText() {

@@ -26,6 +26,11 @@ import org.openqa.selenium.Keys;
 @Tag("browser")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT extends ConsoleCase {
+  private static final String PURPOSES =
+      """
+      return [...document.querySelectorAll('.purpose')]
+        .map(one => `${one.parentNode.querySelector('b').innerText}: ${one.innerText}`).join('\\n')""";
+
   @Test
   @Tag("gate")
   void operatorsSeeHowTheClusterIs() {
@@ -48,6 +53,7 @@ class ClusterIT extends ConsoleCase {
     browser.press("Open as admin:admin");
     browser.press("Cluster");
     browser.press("Mirrors");
+    browser.await("/mirrored-copy.*\\s(today|yesterday), \\d/s.test(document.body.innerText)");
     browser.press("Break test/mirrored to mirrored-copy");
     browser.press("Break");
     browser.awaitText("broken");
@@ -69,6 +75,10 @@ class ClusterIT extends ConsoleCase {
     browser.press("Rate scrubbing");
     browser.type("dialog input", Keys.chord(Keys.CONTROL, "a"), "160", Keys.ENTER);
     browser.awaitText("160 MiB");
+    assertThat(browser.run(PURPOSES)).asString().contains("sweeper: Frees the fragments");
+    assertThat(browser.run(PURPOSES).toString().lines())
+        .hasSizeGreaterThan(10)
+        .allMatch(line -> line.endsWith("."), "says what it does");
     browser.picture("jobs");
     assertThat(browser.barriers()).isEmpty();
     browser.press("Resume lifecycle");
