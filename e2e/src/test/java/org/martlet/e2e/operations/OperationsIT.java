@@ -32,7 +32,7 @@ class OperationsIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
   private static final String LEAK = "After a leak";
   private static final Pattern SETTING =
-      Pattern.compile("martlet config set ([a-z_:-]+\\.[a-z_.]+) ('[^']*'|\\w+)");
+      Pattern.compile("martlet config set ([\\w:-]+\\.[\\w.]+) ('[^']*'|\\w+)");
 
   /// A request with the token and the authority that a client has got at the beginning.
   private static final String EARLY_CLIENT =
