@@ -105,8 +105,7 @@ class OperationsIT {
     List<MatchResult> settings = new ArrayList<>();
     for (String folder : List.of("docs/run", "docs/use")) {
       try (Stream<Path> pages = Files.list(MartletProcess.home().resolve(folder))) {
-        // The examples of that page build on each other, or are refused on purpose.
-        for (Path page : pages.filter(one -> !one.endsWith("settings.md")).sorted().toList()) {
+        for (Path page : pages.filter(OperationsIT::isSearched).sorted().toList()) {
           SETTING.matcher(Files.readString(page)).results().forEach(settings::add);
         }
       }
@@ -115,6 +114,11 @@ class OperationsIT {
     for (MatchResult setting : settings) {
       operator.type("s2", setting.group() + "\nmartlet config unset " + setting.group(1));
     }
+  }
+
+  /// The examples of `settings.md` may build on each other, or be refused on purpose.
+  private static boolean isSearched(Path file) {
+    return file.toString().endsWith(".md") && !file.endsWith("settings.md");
   }
 
   private void follow(String... pages) throws IOException {
