@@ -142,8 +142,6 @@ class StartScriptIT {
           serve  | MARTLET_MEMORY=1g                             | 384 256 variable,1024,1024,0
           serve  | MARTLET_MEMORY=4g                             | 1536 512 cgroup,2048,4096,0
           status | MARTLET_MEMORY=4g                             | 384 256 cgroup,2048,1024,0
-          serve  | MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=1GiB  | 768 1152 cgroup,2048,2048,0
-          serve  | MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=8MiB  | 768 136 cgroup,2048,2048,0
           """)
   void settingsWinButProcessorsDoNot(String command, String variable, String flags)
       throws IOException {
@@ -174,7 +172,8 @@ class StartScriptIT {
     all.addAll(List.of(variables));
     return start(all, command.split(" "))
         .output()
-        .replaceAll("(?s).* -Xmx(\\d+)m .*DirectMemorySize=(\\d+)m .*memory=(\\S+) .*", "$1 $2 $3");
+        .replaceAll(
+            "(?s).* -Xmx(\\d+)m .*martlet.memory=(\\S+) .*network.memory=(\\d+) .*", "$1 $3 $2");
   }
 
   @Test

@@ -56,6 +56,7 @@ import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.role.ContainerServerCommand;
 import org.martlet.launcher.role.KeepPortsCommand;
+import org.martlet.launcher.role.NetworkMemory;
 import org.martlet.launcher.role.NodeCommand;
 import org.martlet.launcher.role.ObjectServerCommand;
 import org.martlet.launcher.role.ProxyServerCommand;
@@ -120,6 +121,7 @@ public final class Martlet implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   public static void main(String[] arguments) {
+    NetworkMemory.limitThisProcess(List.of(arguments));
     Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(Martlet::stopBroken));
     followNames();
     // Otherwise Java keeps the password in https_proxy from the proxy that it is for.

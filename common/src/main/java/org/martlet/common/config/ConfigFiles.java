@@ -43,6 +43,18 @@ public final class ConfigFiles {
     return ConfigReader.read(file, overrides(role, shared, settings), reader);
   }
 
+  /// Reads one table that belongs to the machine, before the whole file is read.
+  ///
+  /// @return empty if nothing sets it, or there is a problem, which the later reading reports
+  public static <T> Optional<T> peek(
+      ConfigRole role, Path file, String table, Function<ConfigTable, T> reader) {
+    try {
+      return ConfigReader.readTable(file, overrides(role), table, reader);
+    } catch (ConfigException e) {
+      return Optional.empty();
+    }
+  }
+
   /// @throws ConfigException if this machine's copy of the cluster's settings cannot be read
   public static Trial inForce(Path file) throws ConfigException {
     return new Trial(ClusterValues.beside(file), false);

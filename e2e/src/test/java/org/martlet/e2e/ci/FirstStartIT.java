@@ -113,16 +113,6 @@ class FirstStartIT {
         .isZero();
   }
 
-  @Test
-  void sizesAreReadFromFilesAndVariables() throws IOException {
-    checkout.write("etc/object-server.toml", "[memory]\r\nincoming = \"1 GiB\"\r\n");
-    assertThat(
-            run(
-                "MARTLET_HEAP=1g MARTLET_OBJECT_SERVER__MEMORY__OUTGOING=512MiB"
-                    + " MARTLET_JVM_OPTS=-XX:ActiveProcessorCount=16 ./martlet node etc"))
-        .contains("-Xmx1024m ", "MaxDirectMemorySize=" + (1024 + 512 + 16 * 8) + "m ");
-  }
-
   /// `BASH_COMPAT` takes no newer syntax away, and BusyBox has some options that BSD's tools lack.
   @Test
   void theScriptAvoidsWhatMacOsLacks() throws IOException {

@@ -79,7 +79,7 @@ public record ObjectServerConfig(
       }
     }
 
-    static Memory read(ConfigTable table) {
+    public static Memory read(ConfigTable table) {
       return new Memory(
           table.size("incoming", DEFAULT.incoming), table.size("outgoing", DEFAULT.outgoing));
     }
