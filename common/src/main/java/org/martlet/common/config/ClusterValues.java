@@ -48,7 +48,8 @@ public record ClusterValues(Map<SettingKey, JsonNode> values) {
   public static ClusterValues beside(Path file) throws ConfigException {
     Path copy = file.resolveSibling(FILE);
     try {
-      return Files.exists(copy) ? parse(TextFile.read(copy, MAX_BYTES)) : NONE;
+      String text = Files.exists(copy) ? TextFile.read(copy, MAX_BYTES) : "";
+      return text.isBlank() ? NONE : parse(text);
     } catch (NoSuchFileException e) {
       return NONE;
     } catch (IOException | IllegalArgumentException e) {

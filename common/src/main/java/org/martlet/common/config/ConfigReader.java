@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,6 +66,21 @@ public final class ConfigReader {
       Path file, Overrides overrides, Function<ConfigTable, T> reader) throws ConfigException {
     boolean mayMiss = !overrides.isEmpty() && Files.notExists(file);
     return parse(file.toString(), mayMiss ? "" : textOf(file), overrides, reader);
+  }
+
+  /// Reads one table of a file that may be missing.
+  static <T> Optional<T> readTable(
+      Path file, Overrides overrides, String table, Function<ConfigTable, T> reader)
+      throws ConfigException {
+    String source = file.toString();
+    ObjectNode root = treeOf(source, Files.exists(file) ? textOf(file) : "");
+    overrides.applyTo(root);
+    if (root.path(table).isEmpty()) {
+      return Optional.empty();
+    }
+    Function<ConfigTable, T> ofTable = all -> all.table(table, reader);
+    return Optional.of(
+        parse(source, root.retain(table), new LineIndex(""), Overrides.NONE, ofTable).config());
   }
 
   private static String textOf(Path file) throws ConfigException {

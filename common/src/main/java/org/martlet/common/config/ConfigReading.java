@@ -102,6 +102,11 @@ final class ConfigReading {
     return variables.containsKey(path);
   }
 
+  /// Whether the cluster's settings set just this key.
+  boolean isOfCluster(String path) {
+    return ClusterValues.ORIGIN.equals(variables.get(path));
+  }
+
   /// Whether a variable names a file for this key.
   boolean hasFile(String path) {
     return files.containsKey(path);

@@ -243,12 +243,12 @@ public final class ConfigTable {
 
   /// A table within this one. If the file does not have it, everything in it has its default.
   public <T> T table(String key, Function<ConfigTable, T> reader) {
-    return inner(key, requireTable(key, askTyped(key)), free).read(reader);
+    return inner(key, requireTable(key, askTables(key)), free).read(reader);
   }
 
   /// Any number of tables: `[[key]]`.
   public <T> List<T> tables(String key, Function<ConfigTable, T> reader) {
-    JsonNode array = askTyped(key);
+    JsonNode array = askTables(key);
     List<T> read = new ArrayList<>();
     if (array != null && !array.isArray()) {
       problem(key, "must be a list of tables: [" + LoadedConfig.header(pathOf(key)) + "]");
@@ -265,7 +265,7 @@ public final class ConfigTable {
 
   /// Tables with free names: `[key.name]`, in the order of the file.
   public <T> Map<String, T> named(String key, Function<ConfigTable, T> reader) {
-    JsonNode tables = requireTable(key, askTyped(key));
+    JsonNode tables = requireTable(key, askTables(key));
     Map<String, T> read = new LinkedHashMap<>();
     if (tables != null) {
       tables
@@ -424,6 +424,11 @@ public final class ConfigTable {
     }
     asked.add(plain);
     return StringNode.valueOf(file.get());
+  }
+
+  /// A text of the cluster's settings holds no tables, whose keys nobody would have checked.
+  private @Nullable JsonNode askTables(String key) {
+    return reading.isOfCluster(pathOf(key)) ? ask(key) : askTyped(key);
   }
 
   /// For a key that takes no text.

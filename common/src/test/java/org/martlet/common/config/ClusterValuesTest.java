@@ -62,6 +62,13 @@ class ClusterValuesTest {
   }
 
   @Example
+  void aTextHidesNoTable() {
+    Trial shared = new Trial(values("t", "\"{key_file = '/etc/passwd'}\""), false);
+
+    assertThatThrownBy(() -> read("", Map.of(), shared)).hasMessageContaining("must be a table");
+  }
+
+  @Example
   void aTableThatIsSetAsAWholeIsChangedAsAWhole() {
     ClusterValues whole = values("t.x.y", "1", "t.x", "{'a.b' = 1}");
 

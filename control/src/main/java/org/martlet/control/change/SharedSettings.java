@@ -73,6 +73,23 @@ public final class SharedSettings {
   ///
   /// @return the keys that it names or has changed, as the machines have them afterwards
   public SettingsOverview change(SettingsChange change) {
+    return change(change, key -> false);
+  }
+
+  /// The same for somebody who does not have the cluster's secrets, and must not get them.
+  public SettingsOverview changeByLogIn(SettingsChange change) {
+    if (!change.namingFiles().isEmpty()) {
+      throw noLogIn(change.namingFiles().getFirst() + " names a file of the servers");
+    }
+    return change(change, SettingScope::isGuarded);
+  }
+
+  private static IllegalArgumentException noLogIn(String why) {
+    return new IllegalArgumentException(
+        why + ", so no log-in may change it: run martlet config on a machine of the cluster");
+  }
+
+  private SettingsOverview change(SettingsChange change, Predicate<SettingKey> isGuarded) {
     MachineSettings before = ask(layout());
     Map<SettingKey, JsonNode> values = new TreeMap<>();
     change.values().forEach((name, value) -> values.put(shareable(before, name), value));
@@ -92,7 +109,7 @@ public final class SharedSettings {
     try {
       stored =
           LoneMachine.store(cluster, client)
-              .change(now -> changed(now, change.replace(), gone, values));
+              .change(now -> changed(now, change.replace(), gone, values, isGuarded));
     } catch (UserMistake e) {
       throw e.getCause() instanceof IllegalArgumentException wrong ? wrong : e;
     }
@@ -111,7 +128,11 @@ public final class SharedSettings {
   }
 
   private Layout changed(
-      Layout layout, boolean replace, List<SettingKey> gone, Map<SettingKey, JsonNode> values) {
+      Layout layout,
+      boolean replace,
+      List<SettingKey> gone,
+      Map<SettingKey, JsonNode> values,
+      Predicate<SettingKey> isGuarded) {
     ClusterValues next =
         replace
             ? ClusterValues.NONE
@@ -122,9 +143,23 @@ public final class SharedSettings {
     for (Map.Entry<SettingKey, JsonNode> one : values.entrySet()) {
       next = next.with(one.getKey(), one.getValue());
     }
+    for (SettingKey key : next.differences(readable(layout))) {
+      if (isGuarded.test(key)) {
+        throw noLogIn(key.path() + " decides where secrets or the audit log go");
+      }
+    }
     String blob = SealedSettings.seal(next, cluster.sealingKeys());
     check(layout, blob);
     return layout.withSettings(blob);
+  }
+
+  /// Settings whose key is lost can still be replaced.
+  private ClusterValues readable(Layout layout) {
+    try {
+      return SealedSettings.open(layout.settings(), cluster.sealingKeys());
+    } catch (IllegalArgumentException e) {
+      return ClusterValues.NONE;
+    }
   }
 
   private static SettingKey shareable(MachineSettings machines, String name) {

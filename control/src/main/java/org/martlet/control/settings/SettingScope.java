@@ -35,6 +35,15 @@ public final class SettingScope {
               keys(ConfigRole.PROXY_SERVER, "listen backend objects info_cache encryption"))
           .toList();
 
+  /// These say where servers send secrets that they already have, or keep the audit log.
+  private static final List<SettingKey> GUARDED =
+      Stream.concat(
+              keys(ConfigRole.CLUSTER, "audit"),
+              keys(
+                  ConfigRole.PROXY_SERVER,
+                  "encryption.managers keystone.auth_url keystone.allow_plain"))
+          .toList();
+
   private static final Pattern OF_A_FILE =
       Pattern.compile("(.*[._])?(file|path|directory|ca|certificate|client_key)");
 
@@ -55,6 +64,11 @@ public final class SettingScope {
     return (key.role() == ConfigRole.CLUSTER || key.role() == ConfigRole.PROXY_SERVER)
         && !isOfMachine(key)
         && MAY_DIFFER.stream().noneMatch(table -> table.covers(key));
+  }
+
+  /// Whether a log-in may neither set nor remove it.
+  public static boolean isGuarded(SettingKey key) {
+    return GUARDED.stream().anyMatch(key::overlaps);
   }
 
   /// Whether a value, or one within it, makes servers read or write a file.

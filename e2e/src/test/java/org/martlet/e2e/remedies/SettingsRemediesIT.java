@@ -119,6 +119,32 @@ class SettingsRemediesIT extends RemedyCase {
 
   @Test
   @Cures({})
+  void aMachineThatLacksTheKeyOfTheSettingsStartsOnlyWhenItIsTold() throws IOException {
+    config("set", "read_only.allow_deletes", "true");
+    third.stop();
+    Path copy = third.etc().resolve("from-cluster.json");
+    Files.delete(copy);
+    String usual =
+        third.edit(
+            "cluster.toml",
+            text ->
+                text.replaceAll("(?m)^sealing_key.*\n", "")
+                    .replaceFirst(
+                        "(?m)^secret = ", "sealing_key = 'the-key-of-an-older-backup-file'\n$0"));
+
+    assertThat(third.paste("! timeout 60 martlet serve --home " + third.home()))
+        .contains("create the empty file " + copy);
+
+    Files.createFile(copy);
+    third.start();
+    site.await(SETTINGS_REFUSED).says("unset --all");
+    config("unset", "--all");
+    third.edit("cluster.toml", text -> usual);
+    third.restart();
+  }
+
+  @Test
+  @Cures({})
   void whatIsWrongSpreadsNowhere() throws IOException {
     String before = config("list", "--all");
     Map<List<String>, String> wrong =
@@ -158,6 +184,13 @@ class SettingsRemediesIT extends RemedyCase {
     assertThat(first.paste("! " + login.formatted("set --file " + file)))
         .contains("tempauth.user names a file");
     first.paste(login.formatted("unset client_api.trusted_proxies"));
+
+    config("set", "audit.keep_files", "9");
+    for (String words : List.of("set audit.files false", "unset audit", "unset --all")) {
+      assertThat(first.paste("! " + login.formatted(words))).contains("no log-in may change it");
+    }
+    assertThat(config("get", "audit.keep_files")).contains("9");
+    config("unset", "--all");
   }
 
   @Test

@@ -155,7 +155,7 @@ public record ControlPlane(
 
   @Override
   public SettingsOverview change(SettingsChange change) throws Refused {
-    return orRefused(() -> shared.change(change));
+    return orRefused(() -> shared.changeByLogIn(change));
   }
 
   @Override

@@ -90,8 +90,8 @@ final class ClusterValuesCopy {
     Optional<String> refusal = take(layout.get().settings(), keys);
     if (refusal.isPresent() && !Files.exists(file())) {
       throw new UserMistake(
-          "this machine cannot run with the cluster's settings:\n%s\nGive it what they need, or set these keys in the files in %s"
-              .formatted(refusal.get(), home.etc()));
+          "this machine cannot run with the cluster's settings:\n%s\nGive it what they need, or set these keys in the files in %s.\nTo start without them, create the empty file %s"
+              .formatted(refusal.get(), home.etc(), file()));
     }
   }
 }
