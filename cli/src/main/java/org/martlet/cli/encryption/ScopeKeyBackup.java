@@ -26,7 +26,10 @@ public record ScopeKeyBackup(List<JsonNode> documents, Optional<String> lack) {
               .toList(),
           keys.stream().flatMap(key -> key.problem().stream()).findFirst());
     } catch (UserApi.Refused | UserMistake e) {
-      return new ScopeKeyBackup(List.of(), Optional.of(String.valueOf(e.getMessage())));
+      return new ScopeKeyBackup(
+          List.of(),
+          Optional.of(String.valueOf(e.getMessage()))
+              .filter(why -> !why.contains(EncryptionRequests.OFF)));
     }
   }
 }

@@ -74,6 +74,10 @@ public final class NewCertificate {
     return make(subject, other.pair(), issuer, pair(), valid, List.of()).certificatePem();
   }
 
+  public boolean isFirstIn(Path file) throws TlsProblem {
+    return Certificates.read(file).getFirst().equals(certificate);
+  }
+
   /// The certificates in a file by which other authorities vouch for this one, as PEM.
   public String vouchersIn(Path file) throws TlsProblem {
     return Certificates.read(file).stream()

@@ -54,6 +54,16 @@ public final class Authority {
         next.certificatePem() + signer.vouchFor(next, validity(now)), new Secret(next.keyPem()));
   }
 
+  /// Whether the home still trusts the authority that this one replaces.
+  public boolean hasPredecessorIn(Home home) throws TlsProblem {
+    return !signer.isFirstIn(home.authority());
+  }
+
+  /// This one, for the machines that an interrupted change has not reached.
+  public Successor asSuccessor(Home home) throws TlsProblem {
+    return new Successor(certificatePem() + vouchers(home), new Secret(keyPem()));
+  }
+
   /// What servers show after their own certificate, for clients that trust the authority before.
   String vouchers(Home home) throws TlsProblem {
     return signer.vouchersIn(home.authority());

@@ -77,12 +77,20 @@ public final class Backup {
   private static boolean hasSecretsOf(Path file, JoinResponse response) {
     try {
       JoinResponse other = read(file);
-      return other.clusterFile().reveal().equals(response.clusterFile().reveal())
+      return lasting(other).equals(lasting(response))
           && other.authorityKey().reveal().equals(response.authorityKey().reveal())
           && other.encryption().keys().reveal().equals(response.encryption().keys().reveal());
     } catch (UserMistake e) {
       return false;
     }
+  }
+
+  /// Its `cluster.toml` without the lines that Martlet changes and that open nothing stored.
+  private static String lasting(JoinResponse response) {
+    return response
+        .clusterFile()
+        .reveal()
+        .replaceAll("(?m)^(other_secret = .*# the previous one.*|format = .*)\\R?", "");
   }
 
   /// @param file a backup, or a copy of a home

@@ -3,11 +3,15 @@ package org.martlet.control.rotation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.config.ConfigEntry;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigFiles;
@@ -22,6 +26,7 @@ import org.martlet.control.cluster.ClusterConfig;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.ManagedToml;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.rotation.RotationStep.Part;
 
 /// The secrets in a home's `cluster.toml` and `tls/`, as a rotation changes them. A note at the end
 /// of the line `other_secret` says what that secret is, so no other file can disagree with it.
@@ -36,6 +41,7 @@ public record HomeSecrets(Home home) {
   private static final String NEXT = "the next one";
   private static final String PREVIOUS = "the previous one";
   private static final String UNTIL = PREVIOUS + ", until ";
+  private static final String KEPT = PREVIOUS + ", for what it has sealed";
   private static final int MAX_BYTES = 1 << 20;
 
   private LoadedConfig<ClusterConfig> read() {
@@ -54,22 +60,17 @@ public record HomeSecrets(Home home) {
     return home.settings(ConfigRole.CLUSTER).noteOf(TABLE, OTHER + key);
   }
 
-  /// The step that this machine has taken last or must take next, if others are on the other side
-  /// of it; empty if no rotation has written its secrets.
-  Optional<RotationStep> unfinished() throws IOException {
-    ClusterConfig.Common now = secrets();
-    String secret = newer(SECRET, now.secret(), now.otherSecret());
-    String sealingKey = newer(SEALING_KEY, now.sealingKey(), now.otherSealingKey());
-    return secret.isEmpty()
-        ? Optional.empty()
-        : Optional.of(RotationStep.ofSecrets(RotationStep.Act.USE_SECRET, secret, sealingKey));
+  /// The secret that an interrupted change was about to give to all machines.
+  String newestSecret() throws IOException {
+    return newest(SECRET, secrets().secret(), secrets().otherSecret());
   }
 
-  private String newer(String key, Secret own, Optional<Secret> other) throws IOException {
-    if (note(key).equals(NEXT)) {
-      return other.map(Secret::reveal).orElse("");
-    }
-    return note(key).equals(PREVIOUS) ? own.reveal() : "";
+  String newestSealingKey() throws IOException {
+    return newest(SEALING_KEY, secrets().sealingKey(), secrets().otherSealingKey());
+  }
+
+  private String newest(String key, Secret own, Optional<Secret> other) throws IOException {
+    return (note(key).equals(NEXT) ? other.orElse(own) : own).reveal();
   }
 
   /// Whether `other_sealing_key` may still open stored secrets.
@@ -87,15 +88,45 @@ public record HomeSecrets(Home home) {
             .filter(entry -> entry.givenBy().isPresent() || !file.has(TABLE, entry.key()))
             .map(ConfigEntry::key)
             .findFirst();
-    byte[] secret = loaded.config().common().secret().reveal().getBytes(UTF_8);
+    ClusterConfig.Common now = loaded.config().common();
+    String authorityKey = textOf(Authority.keyFile(home));
     return new RotationStep.State(
-        HexFormat.of().formatHex(Sha256.digest().digest(secret)),
+        digest(now.secret().reveal()),
+        digest(authorityKey),
+        digest(textOf(home.clusterFile()) + authorityKey + textOf(home.authority())),
+        unfinished(),
         elsewhere.map(
             key ->
                 key + " is not a line of its cluster.toml, but comes from a variable or a file"));
   }
 
+  private Set<Part> unfinished() throws IOException {
+    Set<Part> parts = EnumSet.noneOf(Part.class);
+    if (note(SECRET).equals(PREVIOUS)) {
+      parts.add(Part.SECRET);
+    }
+    if (note(SEALING_KEY).equals(PREVIOUS)) {
+      parts.add(Part.SEALING_KEY);
+    }
+    if (home.hasAuthority() && Authority.of(home).hasPredecessorIn(home)) {
+      parts.add(Part.AUTHORITY);
+    }
+    return parts;
+  }
+
+  private static String textOf(Path file) throws IOException {
+    return Files.exists(file) ? TextFile.read(file, MAX_BYTES) : "";
+  }
+
+  static String digest(String text) {
+    return HexFormat.of().formatHex(Sha256.digest().digest(text.getBytes(UTF_8)));
+  }
+
+  /// @throws UserMistake if anybody else has changed the files since the command's last step
   void take(RotationStep step) throws IOException {
+    if (!state().files().equals(step.seen())) {
+      throw new UserMistake("another command has changed its secrets meanwhile");
+    }
     switch (step.act()) {
       case TELL -> {}
       case ACCEPT_SECRET -> change(step, HomeSecrets::accept);
@@ -108,22 +139,10 @@ public record HomeSecrets(Home home) {
         }
       }
       case USE_AUTHORITY -> {
-        mustTrust(step);
         home.write(Authority.keyFile(home), step.secret());
         new MachineCertificate(home, InstantSource.system()).renew();
       }
-      case END_OLD_AUTHORITY -> {
-        if (!TextFile.read(Authority.keyFile(home), MAX_BYTES).equals(step.secret())) {
-          throw new UserMistake("another command has changed its authority meanwhile");
-        }
-        home.write(home.authority(), step.certificates());
-      }
-    }
-  }
-
-  private void mustTrust(RotationStep step) throws IOException {
-    if (!TextFile.read(home.authority(), MAX_BYTES).contains(step.certificates())) {
-      throw new UserMistake("another command has changed its authority meanwhile");
+      case END_OLD_AUTHORITY -> home.write(home.authority(), step.certificates());
     }
   }
 
@@ -163,19 +182,22 @@ public record HomeSecrets(Home home) {
     if (now.own.reveal().equals(next)) {
       return;
     }
-    if (now.other.filter(other -> other.reveal().equals(next)).isEmpty()) {
-      throw new UserMistake("another command has changed its secrets meanwhile");
-    }
     file.replace(TABLE, now.key, next).replace(TABLE, OTHER + now.key, now.own.reveal(), PREVIOUS);
   }
 
   private void endOldSecretAt(Instant end) throws IOException {
-    Optional<Secret> old = secrets().otherSecret();
-    if (old.isPresent() && note(SECRET).startsWith(PREVIOUS)) {
-      home.edit(
-          ConfigRole.CLUSTER,
-          file -> file.replace(TABLE, OTHER + SECRET, old.get().reveal(), UNTIL + end));
-    }
+    ClusterConfig.Common now = secrets();
+    Set<Part> open = unfinished();
+    home.edit(
+        ConfigRole.CLUSTER,
+        file -> {
+          now.otherSecret()
+              .filter(old -> open.contains(Part.SECRET))
+              .ifPresent(old -> file.replace(TABLE, OTHER + SECRET, old.reveal(), UNTIL + end));
+          now.otherSealingKey()
+              .filter(old -> open.contains(Part.SEALING_KEY))
+              .ifPresent(old -> file.replace(TABLE, OTHER + SEALING_KEY, old.reveal(), KEPT));
+        });
   }
 
   /// When the previous secret ends; empty if there is none, or it stays.

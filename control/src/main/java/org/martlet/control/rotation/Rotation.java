@@ -23,12 +23,13 @@ import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.layout.Member;
 import org.martlet.control.machine.Home;
-import org.martlet.control.machine.RingKind;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.rotation.RotationStep.Act;
+import org.martlet.control.rotation.RotationStep.Part;
+import org.martlet.control.rotation.RotationStep.State;
 
-/// Leads all machines of a cluster through a change of its secret or its authority. It keeps no
-/// state: after an interruption the cluster serves, and running it again completes the change.
+/// Leads all machines of a cluster through a change of its secret or its authority. It stores
+/// nothing: after an interruption the cluster serves, and running it again completes the change.
 ///
 /// - Errors: a [UserMistake].
 /// - Threads: one; blocks.
@@ -40,6 +41,11 @@ public final class Rotation {
 
   private static final String AGAIN =
       "The cluster goes on serving. Run this command again when that is mended";
+
+  private static final String INTERRUPTED = "An earlier change was interrupted, and is completed.";
+
+  /// What each machine has answered last.
+  private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
   private final Home home;
   private final HomeSecrets own;
@@ -55,7 +61,7 @@ public final class Rotation {
   /// @param withSealingKey whether the key that seals stored secrets changes, too
   /// @return when the old secret ends
   public Instant changeSecret(Duration grace, boolean withSealingKey) throws IOException {
-    Map<Endpoint, RotationStep.State> states = look();
+    look();
     states.forEach(
         (machine, state) ->
             state
@@ -66,33 +72,55 @@ public final class Rotation {
                           "nothing was changed, because on %s, %s. See \"Change the secret\" in docs/run/security.md"
                               .formatted(machine, why));
                     }));
-    if (states.values().stream().map(RotationStep.State::secret).distinct().count() > 1) {
-      progress.accept("An earlier change was interrupted, and is completed first.");
-      RotationStep last = own.unfinished().orElseThrow(Rotation::differing);
-      // A machine may have joined meanwhile.
-      take(RotationStep.ofSecrets(Act.ACCEPT_SECRET, last.secret(), last.sealingKey()), AGAIN);
-      take(last, AGAIN);
+    if (!unfinished(Part.SECRET).isEmpty()) {
+      boolean sealing = !unfinished(Part.SEALING_KEY).isEmpty();
+      progress.accept(INTERRUPTED);
+      Instant end = give(interruptedSecret(), sealing ? own.newestSealingKey() : "", grace);
+      if (sealing || !withSealingKey) {
+        return end;
+      }
+    } else if (states.values().stream().map(State::secret).distinct().count() > 1) {
+      throw differing();
     }
     if (withSealingKey && own.needsOtherSealingKey()) {
       throw new UserMistake(
           "other_sealing_key is still in use, and a new sealing key would replace it: remove it from"
               + " cluster.toml on all machines when nothing needs it, or leave out --sealing-key");
     }
-    String secret = NewSecret.random();
-    String sealingKey = withSealingKey ? NewSecret.random() : "";
+    if (own.endOfOldSecret().isPresent()) {
+      progress.accept("The secret before the present one ends now, and so do its tokens.");
+    }
+    return give(NewSecret.random(), withSealingKey ? NewSecret.random() : "", grace);
+  }
+
+  private List<State> unfinished(Part part) {
+    return states.values().stream().filter(state -> state.unfinished().contains(part)).toList();
+  }
+
+  private String interruptedSecret() throws IOException {
+    String secret = own.newestSecret();
+    String digest = HomeSecrets.digest(secret);
+    if (!unfinished(Part.SECRET).stream().allMatch(state -> state.secret().equals(digest))) {
+      throw differing();
+    }
+    return secret;
+  }
+
+  /// @param sealingKey empty if it stays
+  private Instant give(String secret, String sealingKey, Duration grace) {
     take(RotationStep.ofSecrets(Act.ACCEPT_SECRET, secret, sealingKey), AGAIN);
     progress.accept("All machines accept the new secret.");
     take(RotationStep.ofSecrets(Act.USE_SECRET, secret, sealingKey), AGAIN);
     progress.accept("All machines sign with it.");
-    Instant end =
-        Instant.now().plus(Comparators.max(grace, LEAST_GRACE)).truncatedTo(ChronoUnit.SECONDS);
-    take(new RotationStep(Act.END_OLD_SECRET, "", "", "", Optional.of(end)), AGAIN);
-    if (withSealingKey) {
+    if (!sealingKey.isEmpty()) {
       Cluster cluster = ServerFiles.cluster(home.clusterFile());
       try (NodeClient client = new NodeClient(cluster, PATIENCE)) {
         new SharedSettings(cluster, client).sealAgain();
       }
     }
+    Instant end =
+        Instant.now().plus(Comparators.max(grace, LEAST_GRACE)).truncatedTo(ChronoUnit.SECONDS);
+    take(new RotationStep(Act.END_OLD_SECRET, "", "", "", Optional.of(end), ""), AGAIN);
     return end;
   }
 
@@ -107,7 +135,16 @@ public final class Rotation {
       throw new UserMistake("this machine has no certificate authority: cluster init makes one");
     }
     look();
-    Authority.Successor next = Authority.of(home).successor(Instant.now());
+    Authority present = Authority.of(home);
+    String key = own.state().authority();
+    // One more authority would lock out the clients that have only the first one.
+    boolean goesOn =
+        unfinished(Part.AUTHORITY).stream().anyMatch(state -> state.authority().equals(key));
+    if (goesOn) {
+      progress.accept(INTERRUPTED);
+    }
+    Authority.Successor next =
+        goesOn ? present.asSuccessor(home) : present.successor(Instant.now());
     take(step(Act.TRUST_AUTHORITY, next), AGAIN);
     progress.accept("All machines trust the new certificate authority.");
     take(step(Act.USE_AUTHORITY, next), AGAIN);
@@ -117,36 +154,39 @@ public final class Rotation {
   }
 
   private static RotationStep step(Act act, Authority.Successor next) {
-    return new RotationStep(act, next.key().reveal(), "", next.certificates(), Optional.empty());
+    return new RotationStep(
+        act, next.key().reveal(), "", next.certificates(), Optional.empty(), "");
   }
 
-  private Map<Endpoint, RotationStep.State> look() {
+  private void look() {
     if (!ServerFiles.cluster(home.clusterFile()).separateProxies().isEmpty()) {
       throw new UserMistake(
           "cluster.toml names proxies that run by themselves, whose files this command cannot"
               + " change: see docs/run/security.md. Nothing was changed");
     }
-    return take(
+    take(
         RotationStep.TELL,
         "Nothing was changed. All machines must run martlet serve of this release, or they would"
             + " be locked out: start or upgrade them, or remove them from the cluster");
   }
 
-  /// Reads this machine's files anew, since the step before has changed them. This machine comes
-  /// last, so that its files say what all machines have.
-  private Map<Endpoint, RotationStep.State> take(RotationStep step, String advice) {
+  /// Reads this machine's files anew, since the step before has changed them. All commands visit
+  /// the machines in one order, so that of two which run at once, the first machine stops one.
+  private void take(RotationStep step, String advice) {
     Cluster cluster = ServerFiles.cluster(home.clusterFile());
-    Endpoint here = home.machine().network().storage(RingKind.OBJECT);
-    byte[] body = RotationPage.body(step, cluster.config().common());
-    Map<Endpoint, RotationStep.State> states = new LinkedHashMap<>();
     try (NodeClient client = new NodeClient(cluster, PATIENCE)) {
       List<Endpoint> machines =
           new LayoutStore(cluster, client)
               .withoutMajority().read().living().stream()
                   .map(Member::endpoint)
-                  .sorted(Comparator.comparing(here::equals))
+                  .sorted(Comparator.comparing(Endpoint::toString))
                   .toList();
+      if (step.act() != Act.TELL && !states.keySet().containsAll(machines)) {
+        throw new UserMistake("a machine has joined meanwhile: run this command again");
+      }
       for (Endpoint machine : machines) {
+        RotationStep next = Optional.ofNullable(states.get(machine)).map(step::after).orElse(step);
+        byte[] body = RotationPage.body(next, cluster.config().common());
         NodeClient.Reply reply =
             NodeClient.reply(
                 client.send(machine, "POST", RotationPage.target(body), new Headers(), body),
@@ -155,9 +195,8 @@ public final class Rotation {
         if (reply.fault() != null) {
           throw new UserMistake("%s: %s\n%s".formatted(machine, reply.fault(), advice));
         }
-        states.put(machine, Json.read(reply.body(), RotationStep.State.class));
+        states.put(machine, Json.read(reply.body(), State.class));
       }
     }
-    return states;
   }
 }

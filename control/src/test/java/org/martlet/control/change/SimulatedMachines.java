@@ -44,6 +44,7 @@ import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingSeal;
+import org.martlet.common.runtime.Version;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.NodeClient;
@@ -332,6 +333,7 @@ public final class SimulatedMachines {
         true,
         format,
         older.contains(host) ? 0 : LayoutFormat.VERSION,
+        older.contains(host) ? 0 : Version.GENERATION,
         disks);
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.encryption.EncryptionCommand;
@@ -113,6 +114,7 @@ class RotationIT extends RemedyCase {
     Path leaked = first().etc().resolve("leaked");
     Files.writeString(leaked, read(first(), "etc/cluster.toml"));
     AtomicReference<List<SwiftClient>> clients = new AtomicReference<>(logInEverywhere());
+    String backUp = "martlet cluster backup " + first().root().resolve("after-the-change");
     SwiftClient early = clients.get().getFirst();
     first().paste("martlet config set read_only.allow_deletes true");
 
@@ -120,6 +122,7 @@ class RotationIT extends RemedyCase {
         clients::get,
         () -> {
           first().paste("martlet cluster change-secret --keep-old 0s --sealing-key");
+          first().paste(backUp);
           assertThat(early.head("/photos").statusCode()).isEqualTo(204);
           clients.set(logInEverywhere());
           for (Machine machine : machines) {
@@ -132,6 +135,7 @@ class RotationIT extends RemedyCase {
         });
 
     assertThat(early.head("/photos").statusCode()).isEqualTo(401);
+    first().paste(backUp);
     assertThat(machines.stream().map(RotationIT::secretOf).distinct())
         .hasSize(1)
         .doesNotContain(old);
@@ -180,14 +184,50 @@ class RotationIT extends RemedyCase {
 
     assertThat(first().must(new ChangeSecretCommand())).contains("interrupted");
 
-    assertThat(machines.stream().map(RotationIT::secretOf).distinct())
-        .hasSize(1)
-        .doesNotContain(old, next);
+    assertThat(machines).map(RotationIT::secretOf).containsOnly(next);
     assertThat(machines)
         .allMatch(
             machine ->
-                read(machine, "etc/cluster.toml").contains(next + "\"  # the previous one, until"));
+                read(machine, "etc/cluster.toml").contains(old + "\"  # the previous one, until"));
     site.logInAgain();
+  }
+
+  @Test
+  @Cures({})
+  void changesThatRunAtOnceLeaveOneSecretAndOneAuthority() throws Exception {
+    Path old = Files.copy(first().home().resolve("tls/ca.pem"), first().root().resolve("one.pem"));
+    for (String change : List.of("change-secret", "change-ca")) {
+      String all =
+          machines.stream()
+              .map(one -> "martlet cluster %s --home %s &\n".formatted(change, one.home()))
+              .collect(Collectors.joining());
+      first().paste(all + "wait");
+
+      logInEverywhere()
+          .forEach(client -> assertThat(client.head("/photos").statusCode()).isEqualTo(204));
+      first().paste("martlet cluster " + change);
+    }
+
+    assertThat(machines.stream().map(RotationIT::secretOf).distinct()).hasSize(1);
+    assertThat(machines.stream().map(one -> read(one, "tls/ca.pem")).distinct()).hasSize(1);
+    assertThat(read(first(), "tls/ca.pem")).doesNotContain(Files.readString(old));
+    site.logInAgain();
+  }
+
+  @Test
+  @Cures({})
+  void anInterruptedChangeOfTheAuthorityIsCompletedWithoutAThirdOne() throws Exception {
+    String old = read(first(), "tls/ca.pem");
+    first().paste("martlet cluster change-ca");
+    String key = read(first(), "tls/ca.key");
+    String trusted = read(first(), "tls/ca.pem");
+    // It has not been told to end the old one.
+    Files.writeString(machines.getLast().home().resolve("tls/ca.pem"), old + trusted);
+
+    assertThat(first().paste("martlet cluster change-ca")).contains("interrupted");
+
+    assertThat(machines).map(one -> read(one, "tls/ca.key")).containsOnly(key);
+    assertThat(machines).map(one -> read(one, "tls/ca.pem")).containsOnly(trusted);
   }
 
   @Test

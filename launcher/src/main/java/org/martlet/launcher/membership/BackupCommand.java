@@ -3,8 +3,6 @@ package org.martlet.launcher.membership;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.martlet.cli.encryption.ScopeKeyBackup;
 import org.martlet.cli.options.HomeOption;
@@ -13,7 +11,6 @@ import org.martlet.control.admission.Backup;
 import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.log.Logging;
 import org.martlet.control.machine.Home;
-import org.martlet.control.machine.HomeEncryption;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Command;
@@ -43,11 +40,8 @@ public final class BackupCommand implements Callable<Integer> {
     Home home = homes.existing();
     PrintWriter out = spec.commandLine().getOut();
     try {
-      boolean encrypts = !HomeEncryption.of(home).settings().reveal().isEmpty();
-      ScopeKeyBackup keys =
-          encrypts
-              ? ScopeKeyBackup.of(home.clusterFile())
-              : new ScopeKeyBackup(List.of(), Optional.empty());
+      // This machine's files do not tell whether there are any: settings and variables count, too.
+      ScopeKeyBackup keys = ScopeKeyBackup.of(home.clusterFile());
       JoinResponse saved = Backup.write(home, file, keys.documents());
       out.println(
           """

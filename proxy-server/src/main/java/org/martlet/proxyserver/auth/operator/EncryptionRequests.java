@@ -54,6 +54,8 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
       read("checkScopeKeys", "/check", "Unwraps each scope key of a page.")
           .with(After.class)
           .returns(Page.class);
+  public static final String OFF = "Encryption is off: this proxy has no key in [encryption].";
+
   public static final Operation<After, None, Page> BACKUP =
       change(
               "backUpScopeKeys",
@@ -217,8 +219,7 @@ public record EncryptionRequests(Optional<KeyServices> services, LockedBuckets l
   }
 
   private KeyServices keys() {
-    return services.orElseThrow(
-        () -> new ApiException(409, "Encryption is off: this proxy has no key in [encryption]."));
+    return services.orElseThrow(() -> new ApiException(409, OFF));
   }
 
   private record Exchange(RequestContext request, KeyServices keys, LockedBuckets locks) {
