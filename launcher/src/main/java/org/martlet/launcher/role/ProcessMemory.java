@@ -21,10 +21,8 @@ import org.martlet.common.model.ByteSize;
 import org.martlet.control.operator.UserMistake;
 
 /// The memory of a process of servers, in MiB. The script `martlet` finds the limit and sets the
-// heap,
-/// and [NetworkMemory] the direct memory, because both are needed first. This takes them as they
-// really
-/// are, whoever has set them, and gives what is left to the cache of indexes and listings.
+/// heap, and [NetworkMemory] sets the direct memory, because both are needed first. This takes them
+/// as they really are, and gives what is left to the cache of indexes and listings.
 ///
 /// - Source: `docs/adr/0053-memory-follows-the-limit.md`.
 ///
