@@ -139,7 +139,7 @@ record LocalServers(NodeClient client) {
     };
   }
 
-  /// Starts a replication pass everywhere, because peers that have not missed the old disk would
+  /// Starts a repair pass everywhere, because peers that have not missed the old disk would
   /// wait for their interval. Those that do not answer make a pass when they start.
   void askForPasses(Rings rings) {
     rings

@@ -195,15 +195,15 @@ record DetailSheet(ClusterStatus status) {
                       .add(pass.node() + " " + pass.device() + " " + pass.ring()));
     }
     sheet
-        .section("Replication")
+        .section("Repair")
         .line(status.remaining().text())
         .table(shortened(rows))
         .line(
             "done, left: partitions of this pass. handoffs: partitions that the device keeps for others, and has to hand over."
                 + " complete: when a pass last reached all peers.");
-    table(sheet, "Sent by replication", traffic);
+    table(sheet, "Sent by repair", traffic);
     if (!waits.isEmpty()) {
-      sheet.section("Replication waits");
+      sheet.section("Repair waits");
       waits.entrySet().stream()
           .limit(SHOWN)
           .forEach(wait -> sheet.line(wait.getKey() + " (" + places(wait.getValue()) + ")"));

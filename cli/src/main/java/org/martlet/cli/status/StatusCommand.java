@@ -33,7 +33,7 @@ public final class StatusCommand extends ReportCommand {
   @Option(
       names = "--all",
       description =
-          "Also show every process, device and ring, and the progress of replication and the other background services.")
+          "Also show every process, device and ring, and the progress of repair and the other background services.")
   private boolean all;
 
   @Option(

@@ -230,7 +230,7 @@ class HostileAnswersIT {
     assertThat(status.warnings())
         .extracting(ClusterStatus.Warning::problem)
         .containsOnlyOnce(
-            "it does not say the state of its devices, nor which rings it has, nor which listing updates are due, nor how replication is doing: it answers 500: \\x1b[2J no")
+            "it does not say the state of its devices, nor which rings it has, nor which listing updates are due, nor how repair is doing: it answers 500: \\x1b[2J no")
         .noneMatch(problem -> problem.contains("\u001b"))
         .noneMatch(problem -> problem.contains("its clock"));
     assertThat(status.rings()).noneMatch(ClusterStatus.RingState::settled);

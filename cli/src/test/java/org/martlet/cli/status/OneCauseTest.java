@@ -310,7 +310,7 @@ class OneCauseTest {
   @Test
   void aBrokenNetworkForReplication() {
     othersMiss("m3");
-    theOne(Level.WARNING, "m3:6200", "not to replication");
+    theOne(Level.WARNING, "m3:6200", "not to repair");
   }
 
   @Test

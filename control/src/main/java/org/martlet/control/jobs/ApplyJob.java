@@ -16,8 +16,8 @@ public record ApplyJob(ProgressBoard board, InstantSource clock) implements Stor
   public static final String NAME = "apply";
   private static final JobStatus.Controls CONTROLS =
       new JobStatus.Controls(
-          Control.impossible("replication moves its data; pause that"),
-          Control.impossible("replication moves its data; set the rate of that"));
+          Control.impossible("repair moves its data; pause that"),
+          Control.impossible("repair moves its data; set the rate of that"));
 
   @Override
   public List<ListedJob> list() {

@@ -49,7 +49,7 @@ public record Clues(
       DEVICES("the state of its devices"),
       RINGS("which rings it has"),
       LISTING_UPDATES("which listing updates are due"),
-      REPLICATION("how replication is doing");
+      REPLICATION("how repair is doing");
 
       private final String words;
 

@@ -72,7 +72,7 @@ record ConsistencyReading(
               reads.withoutMajority() == null
                   ? "some names have no majority of their replicas online"
                   : "requests went on without a majority, the last at " + reads.withoutMajority(),
-              "bring the nodes back, and wait for replication; with consistency = \"strong\" in"
+              "bring the nodes back, and wait for repair; with consistency = \"strong\" in"
                   + " cluster.toml, such requests get 503 instead"));
     }
     return notes;

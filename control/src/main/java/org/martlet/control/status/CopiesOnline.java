@@ -52,7 +52,7 @@ final class CopiesOnline {
     CopyWords words = new CopyWords(policies);
     return new ClusterStatus.Copies(
         words.now(),
-        (checked ? "" : "Replication has not yet confirmed that all are there. ") + words.later(),
+        (checked ? "" : "Repair has not yet confirmed that all are there. ") + words.later(),
         checked,
         policies);
   }

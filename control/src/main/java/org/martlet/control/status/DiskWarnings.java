@@ -469,7 +469,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           disk,
           Words.count(device.quarantined())
               + " objects were found damaged since the server started",
-          "replication restores them; if their number keeps growing, add a new disk and remove this one");
+          "repair restores them; if their number keeps growing, add a new disk and remove this one");
     }
     if (device != null && device.quarantineBytes() > 0) {
       return note(

@@ -82,7 +82,7 @@ final class ReplicationWarnings {
           Problem.PASS_OVERDUE,
           Level.WARNING,
           some(overdue),
-          "no replication pass has reached all peers for more than a day",
+          "no repair pass has reached all peers for more than a day",
           Remedy.anywhere(
               "martlet status --all says what the passes wait for. If there is nothing, start one",
               "martlet repair pass"));
@@ -128,13 +128,13 @@ final class ReplicationWarnings {
               Problem.PEER_UNREACHABLE,
               Level.WARNING,
               target.node(),
-              "it answers, but not to replication%s: %s (according to %s)"
+              "it answers, but not to repair%s: %s (according to %s)"
                   .formatted(
                       sameHost ? "" : " at " + target.host(),
                       byNode.values().iterator().next(),
                       some(byNode.keySet())),
               sameHost
-                  ? "check the network between them; replication then continues by itself"
+                  ? "check the network between them; repair then continues by itself"
                   : "if it has moved, change its replication address in the rings (set_info"
                       + " --change-replication-ip) and push them; otherwise check that network");
         });

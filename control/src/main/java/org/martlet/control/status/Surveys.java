@@ -230,7 +230,7 @@ public final class Surveys implements AutoCloseable {
   /// @param user who wants it, for the log
   /// @throws IOException if a server does not do so
   public void resumeReplication(String user) throws IOException {
-    LOG.info("{} resumes replication by the admin API", user);
+    LOG.info("{} resumes repair by the admin API", user);
     steer(new Steering(Steering.Act.RESUME, JobStatus.REPLICATION, Rate.NONE));
   }
 

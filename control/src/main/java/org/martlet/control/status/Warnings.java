@@ -92,7 +92,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                     device,
                     Words.count(count) + " damaged replicas are not repaired yet",
                     Remedy.of(
-                        "replication restores them if another disk has them: bring back those that are away")));
+                        "repair restores them if another disk has them: bring back those that are away")));
   }
 
   /// Those without a loss record: the cluster's own, and all on servers of earlier releases.

@@ -32,7 +32,7 @@ final class Verdict {
     wrong(
         "No replica of the bucket named its storage policy, so policy "
             + asked
-            + " was searched. The object may be in another one: try --policy.");
+            + " was searched. The object may be in another one: try --policy-index.");
   }
 
   /// What is wrong with the body comes before all else.
@@ -120,7 +120,7 @@ final class Verdict {
               + String.join("; ", copy.damage())
               + "): the next read or audit quarantines it, and another replica restores it.");
     } else if (copy.clocks() == null) {
-      lines.add(name + " lacks it: the next replication pass copies it there.");
+      lines.add(name + " lacks it: the next repair pass copies it there.");
     } else {
       lines.add(
           name
@@ -128,7 +128,7 @@ final class Verdict {
               + copy.state()
               + ", data "
               + Words.moment(copy.clocks().data())
-              + "): the next replication pass brings it up to date.");
+              + "): the next repair pass brings it up to date.");
     }
   }
 
@@ -238,7 +238,7 @@ final class Verdict {
   private static String why(Listing listing) {
     return switch (listing.state()) {
       case "unknown" -> "does not answer: " + listing.fault();
-      case "absent" -> "lacks it: the next replication pass copies it there.";
+      case "absent" -> "lacks it: the next repair pass copies it there.";
       default -> "differs: replication, or an update on its way, will bring it up to date.";
     };
   }

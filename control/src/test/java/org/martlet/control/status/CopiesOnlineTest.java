@@ -157,7 +157,7 @@ final class CopiesOnlineTest {
             .map(device -> Samples.compared(device.address(), device.device(), "online"))
             .toList();
     ClusterStatus.Copies copies = new CopiesOnline(devices, false).of(Map.of(GOLD, ring));
-    assertThat(copies.later()).startsWith("Replication has not yet confirmed that all are there.");
+    assertThat(copies.later()).startsWith("Repair has not yet confirmed that all are there.");
     assertThat(copies.checked()).isFalse();
   }
 

@@ -52,7 +52,7 @@ class ReplicationWarningsTest {
               assertThat(warning.about()).isEqualTo("n4:6200");
               assertThat(warning.problem())
                   .contains(
-                      "not to replication at old: cannot connect: " + REFUSED,
+                      "not to repair at old: cannot connect: " + REFUSED,
                       "n1:6200, n2:6200, n3:6200");
               assertThat(warning.advice()).contains("--change-replication-ip");
             });

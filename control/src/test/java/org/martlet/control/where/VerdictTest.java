@@ -74,7 +74,7 @@ final class VerdictTest {
     assertThat(verdict.healthy()).isFalse();
     assertThat(verdict.lines())
         .anyMatch(line -> line.equals("1 of 3 primaries have the newest state."))
-        .anyMatch(line -> line.startsWith("10.0.0.2:6200 d2 lacks it: the next replication pass"))
+        .anyMatch(line -> line.startsWith("10.0.0.2:6200 d2 lacks it: the next repair pass"))
         .anyMatch(line -> line.startsWith("10.0.0.3:6200 d3 has an older state"))
         .anyMatch(line -> line.startsWith("10.0.0.4:6200 d4 (handoff) has the newest state"));
   }
@@ -141,7 +141,7 @@ final class VerdictTest {
             "1 of 3 primaries have the last change.",
             "10.0.0.2:6200 d2 differs: replication, or an update on its way, will bring it up to"
                 + " date.",
-            "10.0.0.3:6200 d3 lacks it: the next replication pass copies it there.");
+            "10.0.0.3:6200 d3 lacks it: the next repair pass copies it there.");
   }
 
   @ParameterizedTest

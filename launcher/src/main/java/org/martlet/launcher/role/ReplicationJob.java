@@ -29,8 +29,8 @@ record ReplicationJob(Replicator replicator, Budget budget) implements ListedJob
 
   private static final JobStatus.Controls OF_RECONSTRUCTION =
       new JobStatus.Controls(
-          Control.impossible("it is a part of replication; pause that"),
-          Control.impossible("it shares that of replication"));
+          Control.impossible("it is a part of repair; pause that"),
+          Control.impossible("it shares that of repair"));
 
   @Override
   public JobStatus status() {
