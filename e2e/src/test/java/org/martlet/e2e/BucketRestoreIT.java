@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.martlet.common.model.Md5;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
@@ -28,13 +29,13 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BucketRestoreIT {
 
-  private LocalCluster cluster;
+  private String cluster;
   private Tenant tenant;
   private S3Client s3;
 
   @BeforeAll
-  void connect(LocalCluster shared, Tenant own) {
-    cluster = shared;
+  void connect(Machine machine, Tenant own) {
+    cluster = machine.clusterOption();
     tenant = own;
     s3 = own.s3();
   }

@@ -41,7 +41,8 @@ class BucketRestoreProbeIT {
 
   private static RestoredBucket bucket(LocalCluster cluster, String url, String name)
       throws IOException {
-    return RestoredBucket.create(cluster, new Tenant(url, "test"), name);
+    return RestoredBucket.create(
+        "--cluster=" + cluster.data().resolve("etc/cluster.toml"), new Tenant(url, "test"), name);
   }
 
   @Test

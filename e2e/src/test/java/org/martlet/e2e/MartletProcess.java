@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -89,8 +90,19 @@ public final class MartletProcess implements AutoCloseable {
 
   /// The same for a command that runs another copy of the script.
   public static MartletProcess start(Map<String, String> variables, List<String> command) {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    prepare(builder);
+    return start(variables, new ProcessBuilder(command));
+  }
+
+  /// The same with its output at the end of a file, so that a night of it takes no memory here.
+  public static MartletProcess start(
+      Map<String, String> variables, List<String> command, Path log) {
+    Map<String, String> all = new HashMap<>(Map.of("MARTLET_HEAP", "160m"));
+    all.putAll(variables);
+    return start(all, new ProcessBuilder(command).redirectOutput(Redirect.appendTo(log.toFile())));
+  }
+
+  private static MartletProcess start(Map<String, String> variables, ProcessBuilder builder) {
+    prepare(builder.redirectErrorStream(true));
     builder.environment().putIfAbsent("MARTLET_HEAP", "320m");
     builder.environment().putAll(variables);
     try {
@@ -103,6 +115,7 @@ public final class MartletProcess implements AutoCloseable {
   /// What `./martlet` finds in its environment, also where another program runs it.
   private static void prepare(ProcessBuilder builder) {
     builder.environment().put("MARTLET_BUILD", "never");
+    builder.environment().put(CpuTimes.VARIABLE, CpuTimes.PAYER.get());
     builder.environment().putIfAbsent("MARTLET_JVM_OPTS", QUICK_START);
     // The devices are on a disk of this machine, which other files may have nearly filled. Not for
     // all commands: with such a variable, a missing cluster.toml counts as an empty one.
@@ -191,7 +204,26 @@ public final class MartletProcess implements AutoCloseable {
 
   /// Has it read its files again.
   public void reload() {
-    Finished done = run(List.of("kill", "-HUP", Long.toString(pid())), null);
+    signal("HUP");
+  }
+
+  public void freeze() {
+    signal("STOP");
+  }
+
+  public void thaw() {
+    if (isAlive()) {
+      signal("CONT");
+    }
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /// @param name as for `kill`
+  public void signal(String name) {
+    Finished done = run(List.of("kill", "-" + name, Long.toString(pid())), null);
     if (done.exitCode() != 0) {
       throw new AssertionError(done.output());
     }

@@ -17,14 +17,15 @@ import org.martlet.common.runtime.Waiting;
 import picocli.CommandLine;
 
 /// A new bucket with versioning, `martlet restore` in this process, and the admin API.
-record RestoredBucket(LocalCluster cluster, Tenant tenant, SwiftClient swift, String name) {
+///
+/// @param cluster the option with which commands find it
+record RestoredBucket(String cluster, Tenant tenant, SwiftClient swift, String name) {
 
-  static RestoredBucket create(LocalCluster cluster, Tenant tenant, String name)
-      throws IOException {
+  static RestoredBucket create(String cluster, Tenant tenant, String name) throws IOException {
     return create(cluster, tenant, name, "X-Versions-Enabled", "true");
   }
 
-  static RestoredBucket create(LocalCluster cluster, Tenant tenant, String name, String... headers)
+  static RestoredBucket create(String cluster, Tenant tenant, String name, String... headers)
       throws IOException {
     SwiftClient swift = tenant.client();
     assertThat(swift.put("/" + name, new byte[0], headers).statusCode()).isBetween(201, 202);
@@ -57,13 +58,8 @@ record RestoredBucket(LocalCluster cluster, Tenant tenant, SwiftClient swift, St
   /// As an operator.
   String restore(int exitCode, String options) {
     String line =
-        "%s --account %s --auth %s --cluster %s %s"
-            .formatted(
-                name,
-                tenant.account(),
-                tenant.url(),
-                cluster.data().resolve("etc/cluster.toml"),
-                options);
+        "%s --account %s --auth %s %s %s"
+            .formatted(name, tenant.account(), tenant.url(), cluster, options);
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);
     int code =

@@ -1,28 +1,31 @@
 package org.martlet.e2e;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
-import org.martlet.keymanager.KeyFile;
+import org.martlet.e2e.machine.Cluster;
+import org.martlet.e2e.machine.Machine;
 
-/// Gives each parameter of type [Tenant] a new account of one `./martlet up`, which starts for the
-/// first class that asks and serves until the last one has ended. [Encrypted] classes share
-/// a second one, which also has erasure coding. `-Dshared.erasure=4+2` gives both that scheme.
-/// A parameter of type [LocalCluster] gets the cluster itself, to start a further proxy.
+/// Gives each parameter of type [Tenant] a new account of one [Cluster] of three machines, which
+/// starts for the first class that asks and serves until the last one has ended. [Encrypted]
+/// classes share a second one, which also has erasure coding. `-Dshared.erasure=4+2` gives both
+/// that scheme. A parameter of type [Machine] gets the second machine, for commands and its proxy;
+/// tenants have the proxy of the first.
 ///
 /// It is for classes that only send requests. Those that stop the cluster, configure it or read its
-/// files start a [LocalCluster]. Its bucket names are not unique, but the S3 API finds open
-/// buckets of other accounts by their names: a name that one class expects to be missing must occur
-/// in no other.
+/// files start their own. Its bucket names are not unique, but the S3 API finds open buckets of
+/// other accounts by their names: a name that one class expects to be missing must occur in no
+/// other.
 public final class SharedCluster implements ParameterResolver {
   private static final int ACCOUNTS = 64;
 
@@ -36,11 +39,17 @@ public final class SharedCluster implements ParameterResolver {
   private static final String ENCRYPTION =
       """
       [encryption]
-      key = "file/default"
       objects = "all"
-      [encryption.managers.file]
-      type = "file"
-      path = "master-keys"
+      """;
+
+  /// Lets S3 clients name the replicated policy.
+  private static final String FIRST_POLICY =
+      """
+      [[storage_policy]]
+      index = 0
+      name = "replicated"
+      default = true
+      storage_class = "REPLICATED"
       """;
 
   private static final String OPERATOR =
@@ -68,7 +77,7 @@ public final class SharedCluster implements ParameterResolver {
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return Set.of(Tenant.class, LocalCluster.class).contains(parameter.getParameter().getType());
+    return Set.of(Tenant.class, Machine.class).contains(parameter.getParameter().getType());
   }
 
   @Override
@@ -83,7 +92,7 @@ public final class SharedCluster implements ParameterResolver {
             .getOrComputeIfAbsent(encrypts, Running::start, Running.class);
     return parameter.getParameter().getType() == Tenant.class
         ? running.nextTenant()
-        : running.cluster;
+        : running.cluster.machine(2);
   }
 
   private static String account(int number) {
@@ -91,34 +100,56 @@ public final class SharedCluster implements ParameterResolver {
   }
 
   /// JUnit closes it after the last test.
-  private record Running(LocalCluster cluster, boolean encrypts, AtomicInteger given)
+  private record Running(Cluster<Machine> cluster, Path root, boolean encrypts, AtomicInteger given)
       implements AutoCloseable {
     static Running start(boolean encrypts) {
-      StringBuilder users = new StringBuilder(PROXIES + OPERATOR);
-      for (int number = 1; number <= ACCOUNTS; number++) {
-        users.append(USERS.formatted(account(number), Tenant.KEY));
-      }
+      Cluster<Machine> cluster = new Cluster<>();
+      String asking = CpuTimes.PAYER.get();
+      CpuTimes.PAYER.set("SharedCluster");
       try {
-        Path data = Files.createTempDirectory("martlet-shared");
-        Path etc = Files.createDirectory(data.resolve("etc"));
-        if (encrypts) {
-          KeyFile.create(etc.resolve("master-keys"));
-          users.append(ENCRYPTION);
+        Path root = Files.createTempDirectory("martlet-shared");
+        String network =
+            "127.%d.%d.".formatted(encrypts ? 45 : 44, ProcessHandle.current().pid() % 250);
+        for (int number = 1; number <= 3; number++) {
+          Machine machine =
+              cluster.add(new Machine(root.resolve("m" + number), network + number, 2));
+          machine.set("MARTLET_CLUSTER__HEALTH__FILL_WARNING_PERCENT", "100");
+          machine.set("MARTLET_PROXY_SERVER__S3__UNIQUE_BUCKET_NAMES", "false");
+          if (encrypts) {
+            machine.set("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s");
+          }
         }
-        Files.writeString(etc.resolve("proxy-server.toml"), users);
-        String scheme = System.getProperty("shared.erasure", encrypts ? "2+2" : "");
-        LocalCluster cluster =
-            scheme.isEmpty()
-                ? LocalCluster.up(data)
-                : LocalCluster.up(
-                    data,
-                    encrypts ? Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s") : Map.of(),
-                    "--erasure",
-                    scheme);
-        return new Running(cluster, encrypts, new AtomicInteger());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        found(cluster, root, encrypts);
+        return new Running(cluster, root, encrypts, new AtomicInteger());
+      } catch (IOException | RuntimeException | AssertionError e) {
+        cluster.close();
+        throw new AssertionError(cluster.warnings(), e);
+      } finally {
+        CpuTimes.PAYER.set(asking);
       }
+    }
+
+    private static void found(Cluster<Machine> cluster, Path root, boolean encrypts)
+        throws IOException {
+      String scheme = System.getProperty("shared.erasure", encrypts ? "2+2" : "");
+      StringBuilder settings = new StringBuilder(PROXIES + (encrypts ? ENCRYPTION : "") + OPERATOR);
+      for (int number = 1; number <= ACCOUNTS; number++) {
+        settings.append(USERS.formatted(account(number), Tenant.KEY));
+      }
+      Machine first = cluster.machine(1);
+      first.must("cluster init --accept-plain" + first.options());
+      if (!scheme.isEmpty()) {
+        Files.writeString(first.home().resolve("etc/cluster.toml"), FIRST_POLICY, APPEND);
+      }
+      Machine.start(List.of(first));
+      first.must("config set --file " + Files.writeString(root.resolve("settings.toml"), settings));
+      first.stop();
+      Machine.start(List.of(first));
+      cluster.grow(
+          scheme.isEmpty()
+              ? new String[0]
+              : new String[] {"--erasure=" + scheme, "--policy-name=erasure", "--default"});
+      cluster.awaitVotes();
     }
 
     Tenant nextTenant() {
@@ -126,13 +157,13 @@ public final class SharedCluster implements ParameterResolver {
       if (number > ACCOUNTS) {
         throw new IllegalStateException("all accounts are taken; raise SharedCluster.ACCOUNTS");
       }
-      return new Tenant(cluster.url(), account(number), encrypts);
+      return new Tenant(cluster.machine(1).url(), account(number), encrypts);
     }
 
     @Override
     public void close() throws IOException {
       cluster.close();
-      MoreFiles.deleteRecursively(cluster.data(), RecursiveDeleteOption.ALLOW_INSECURE);
+      MoreFiles.deleteRecursively(root, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }

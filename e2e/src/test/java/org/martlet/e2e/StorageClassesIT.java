@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Strings;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +26,7 @@ import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.move.StoragePolicyCommand;
 import org.martlet.cli.where.WhereCommand;
 import org.martlet.common.runtime.Waiting;
-import picocli.CommandLine;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
@@ -54,27 +51,23 @@ class StorageClassesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final byte[] body = new byte[700_001];
-  private LocalCluster cluster;
-  private MartletProcess second;
+  private Machine second;
   private Tenant tenant;
   private S3Client s3;
   private SwiftClient swift;
 
   @BeforeAll
-  void start(Tenant given, LocalCluster shared) throws IOException {
+  void start(Tenant given, Machine other) {
     new Random(1).nextBytes(body);
-    int port = FreePorts.find(1).getFirst();
-    cluster = shared;
-    second = cluster.startProxy(port);
+    second = other;
     tenant = given;
-    s3 = new Tenant("http://127.0.0.1:" + port, tenant.account()).s3();
+    s3 = new Tenant(second.url(), tenant.account()).s3();
     swift = tenant.client();
   }
 
   @AfterAll
   void stop() {
     s3.close();
-    second.close();
   }
 
   private void createReplicated(String bucket, boolean hasLock) {
@@ -148,13 +141,7 @@ class StorageClassesIT {
   }
 
   private String run(Object command, String... arguments) {
-    StringWriter out = new StringWriter();
-    String file = "--cluster=" + cluster.data().resolve("etc/cluster.toml");
-    new CommandLine(command)
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(out))
-        .execute(Stream.concat(Stream.of(arguments), Stream.of(file)).toArray(String[]::new));
-    return out.toString();
+    return second.attempt(command, arguments).output();
   }
 
   private boolean isCoded(String path) {
@@ -186,7 +173,7 @@ class StorageClassesIT {
     mustFail("InvalidStorageClass", () -> put("classes", "x", "GOLD"));
     assertThat(swift.put("/classes/x", new byte[0], CLASS, "GOLD").body())
         .asString()
-        .contains("has STANDARD, " + CODED);
+        .contains("has STANDARD, REPLICATED, " + CODED);
   }
 
   @Test
@@ -441,13 +428,12 @@ class StorageClassesIT {
   void statusCountsFragmentsAndKnowsWhatFailuresCost() throws IOException {
     swift.createContainer("counted");
     assertThat(swift.put("/counted/o", body).statusCode()).isEqualTo(201);
-    String file = cluster.data().resolve("etc/cluster.toml").toString();
-    try (MartletProcess status = MartletProcess.start("status", "--json", "--cluster", file)) {
-      assertThat(status.exitCode()).isIn(0, 1);
-      JsonNode json = JsonMapper.shared().readTree(status.output());
-      assertThat(json.at("/erasure/0/fragment_bytes").asLong()).isGreaterThan(body.length);
-      assertThat(json.at("/erasure/0/failures/0/bodies").asString()).isNotEmpty();
-      assertThat(json.at("/capacity/policies/0/coded_bytes").asLong()).isPositive();
-    }
+    MartletProcess.Finished status = second.run("status --json");
+    assertThat(status.exitCode()).isIn(0, 1);
+    JsonNode json = JsonMapper.shared().readTree(status.output());
+    assertThat(json.at("/erasure/1/fragment_bytes").asLong()).isGreaterThan(body.length);
+
+    assertThat(json.at("/erasure/1/failures/0/bodies").asString()).isNotEmpty();
+    assertThat(json.at("/capacity/policies/1/coded_bytes").asLong()).isPositive();
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.martlet.e2e.MartletProcess;
 
 /// One storage node: its process, or one for objects and one for listings, and the disk of its
 /// first device.
@@ -19,7 +20,7 @@ final class ChaosNode implements AutoCloseable {
   private final ClusterFiles files;
   private final Medium medium;
   private final boolean separate;
-  private final Map<String, ServerProcess> processes = new TreeMap<>();
+  private final Map<String, MartletProcess> processes = new TreeMap<>();
 
   ChaosNode(int number, ClusterFiles files, Medium medium, boolean separate) {
     this.number = number;
@@ -37,12 +38,12 @@ final class ChaosNode implements AutoCloseable {
   }
 
   /// Of a node that is one process.
-  ServerProcess process() {
+  MartletProcess process() {
     return process(ALL);
   }
 
-  ServerProcess process(String which) {
-    ServerProcess process = processes.get(which);
+  MartletProcess process(String which) {
+    MartletProcess process = processes.get(which);
     if (process == null) {
       throw new IllegalStateException("node" + number + " never started " + which);
     }
@@ -68,7 +69,7 @@ final class ChaosNode implements AutoCloseable {
   }
 
   void kill() {
-    processes.values().forEach(ServerProcess::kill);
+    processes.values().forEach(MartletProcess::kill);
   }
 
   /// Kills it, and puts an empty disk in the place of its first one.
@@ -79,12 +80,12 @@ final class ChaosNode implements AutoCloseable {
   }
 
   boolean isAlive() {
-    return !processes.isEmpty() && processes.values().stream().allMatch(ServerProcess::isAlive);
+    return !processes.isEmpty() && processes.values().stream().allMatch(MartletProcess::isAlive);
   }
 
   @Override
   public void close() {
-    processes.values().forEach(ServerProcess::close);
+    processes.values().forEach(MartletProcess::close);
     medium.close();
   }
 }

@@ -2,6 +2,7 @@ package org.martlet.e2e.chaos;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.martlet.e2e.MartletProcess;
 
 /// One proxy, on a machine of its own.
 ///
@@ -10,7 +11,7 @@ final class ChaosProxy implements AutoCloseable {
   private final int member;
   private final ClusterFiles files;
   private final Network network;
-  private @Nullable ServerProcess process;
+  private @Nullable MartletProcess process;
 
   ChaosProxy(int member, ClusterFiles files, Network network) {
     this.member = member;
@@ -34,7 +35,7 @@ final class ChaosProxy implements AutoCloseable {
     return "http://" + address();
   }
 
-  ServerProcess process() {
+  MartletProcess process() {
     if (process == null) {
       throw new IllegalStateException("the proxy at " + address() + " was never started");
     }

@@ -172,7 +172,8 @@ final class ChaosRun {
   private List<String> unserved(MachineCluster cluster, List<Failure> failures) throws IOException {
     LogLines logs =
         new LogLines(
-            cluster.machines().stream().collect(Collectors.toMap(Machine::number, Machine::log)));
+            cluster.machines().stream()
+                .collect(Collectors.toMap(ChaosMachine::number, ChaosMachine::logFile)));
     List<String> found = new ArrayList<>();
     for (Failure failure : failures) {
       timeline

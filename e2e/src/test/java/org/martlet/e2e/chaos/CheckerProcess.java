@@ -37,7 +37,7 @@ final class CheckerProcess implements AutoCloseable {
     Path root = options.work();
     Checker.Orders orders =
         new Checker.Orders(
-            cluster.machines().stream().map(Machine::url).toList(),
+            cluster.machines().stream().map(ChaosMachine::url).toList(),
             cluster.credentials(),
             cluster.machine(1).clusterFile().toString(),
             cluster.machine(1).rings().toString(),

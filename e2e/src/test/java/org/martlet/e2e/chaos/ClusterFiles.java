@@ -78,10 +78,13 @@ final class ClusterFiles {
   }
 
   /// Starts a process of a member, and does not wait.
-  ServerProcess start(int member, Map<String, String> environment, String... arguments) {
+  MartletProcess start(int member, Map<String, String> environment, String... arguments) {
     Map<String, String> all = new HashMap<>(variables);
     all.putAll(environment);
-    return ServerProcess.start(network.prefix(member), all, log(member), List.of(arguments));
+    List<String> command = new ArrayList<>(network.prefix(member));
+    command.add(MartletProcess.home().resolve("martlet").toString());
+    command.addAll(List.of(arguments));
+    return MartletProcess.start(all, command, log(member));
   }
 
   private String name(int member) {

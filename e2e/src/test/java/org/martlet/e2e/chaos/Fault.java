@@ -7,7 +7,8 @@ package org.martlet.e2e.chaos;
 record Fault(FaultKind kind, int machine, long seed) {
   /// The disk that it concerns, if any.
   Slot slot() {
-    return new Slot(machine, Machine.DISKS.get(Math.floorMod(seed, Machine.DISKS.size())));
+    return new Slot(
+        machine, ChaosMachine.DISKS.get(Math.floorMod(seed, ChaosMachine.DISKS.size())));
   }
 
   @Override

@@ -80,19 +80,18 @@ final class Faults {
 
   /// @return what undoes it; that waits for no server that it starts
   private Stage.Action begin(Fault fault, Duration length) throws IOException {
-    Machine machine = cluster.machine(fault.machine());
+    ChaosMachine machine = cluster.machine(fault.machine());
     return switch (fault.kind()) {
-      case KILL -> down(fault, machine.process()::kill, machine::serve);
-      case RESTART -> down(fault, machine.process()::stop, machine::serve);
-      case FREEZE -> down(fault, machine.process()::freeze, machine.process()::thaw);
+      case KILL -> down(fault, machine.server()::kill, machine::revive);
+      case RESTART -> down(fault, machine.server()::stop, machine::revive);
+      case FREEZE -> down(fault, machine.server()::freeze, machine.server()::thaw);
       case ISOLATE -> down(fault, () -> isolate(machine), cluster.network()::heal);
       case DEAF -> down(fault, () -> cutAll(machine, false), cluster.network()::heal);
       case MUTE -> down(fault, () -> cutAll(machine, true), cluster.network()::heal);
       case ESTRANGE, HIDE -> estrange(fault);
-      case POWER -> down(fault, () -> cutPower(machine), machine::serve);
+      case POWER -> down(fault, () -> cutPower(machine), machine::revive);
       case SKEW -> down(fault, () -> skew(fault, 30, SKEW_SECONDS), () -> restart(machine));
-      case LASTING_SKEW ->
-          down(fault, machine.process()::kill, () -> skew(fault, 1, lastingSkew()));
+      case LASTING_SKEW -> down(fault, machine.server()::kill, () -> skew(fault, 1, lastingSkew()));
       case FULL -> fill(fault);
       case READ_ONLY -> breakFileSystem(fault);
       case EIO -> failSyncs(fault);
@@ -114,17 +113,17 @@ final class Faults {
     return mend;
   }
 
-  private static void restart(Machine machine) {
-    machine.process().kill();
-    machine.serve();
+  private static void restart(ChaosMachine machine) {
+    machine.server().kill();
+    machine.revive();
   }
 
-  private void isolate(Machine machine) {
+  private void isolate(ChaosMachine machine) {
     cutAll(machine, true);
     cutAll(machine, false);
   }
 
-  private void cutAll(Machine machine, boolean outwards) {
+  private void cutAll(ChaosMachine machine, boolean outwards) {
     for (int places = 1; places < cluster.size(); places++) {
       int other = cluster.after(machine.number(), places).number();
       cluster
@@ -148,10 +147,10 @@ final class Faults {
     return cluster.network()::heal;
   }
 
-  private static void cutPower(Machine machine) {
-    machine.process().kill();
-    machine.disks().forEach(Medium::fail);
-    machine.disks().forEach(Medium::remount);
+  private static void cutPower(ChaosMachine machine) {
+    machine.server().kill();
+    machine.media().forEach(Medium::fail);
+    machine.media().forEach(Medium::remount);
   }
 
   /// A proxy that lags by the commit window can store no coded body.
@@ -166,9 +165,9 @@ final class Faults {
     // Small errors are as likely as large ones.
     double spread = Math.pow((double) mostSeconds / leastSeconds, random.nextDouble());
     String sign = fault.seed() % 2 == 0 ? "+" : "-";
-    Machine machine = cluster.machine(fault.machine());
-    machine.process().kill();
-    machine.launch(FakeClock.environment(sign + (int) (leastSeconds * spread) + "s"), "serve");
+    ChaosMachine machine = cluster.machine(fault.machine());
+    machine.server().kill();
+    machine.begin(FakeClock.environment(sign + (int) (leastSeconds * spread) + "s"), "serve");
   }
 
   private Stage.Action fill(Fault fault) throws IOException {
@@ -178,27 +177,27 @@ final class Faults {
   }
 
   private Stage.Action fillAll(Fault fault) throws IOException {
-    List<Medium> disks = cluster.machines().stream().flatMap(m -> m.disks().stream()).toList();
+    List<Medium> disks = cluster.machines().stream().flatMap(m -> m.media().stream()).toList();
     stage.strike(fault, Damage.SPACE, () -> disks.forEach(disk -> disk.fillUpTo(FREE_WHEN_FULL)));
     return () -> disks.forEach(Medium::release);
   }
 
   private Stage.Action breakFileSystem(Fault fault) throws IOException {
-    Machine machine = cluster.machine(fault.machine());
+    ChaosMachine machine = cluster.machine(fault.machine());
     Medium disk = cluster.disk(fault.slot());
     stage.strike(fault, Damage.disk(fault.slot()), disk::breakFileSystem);
     return () -> {
-      stage.strike(fault, Damage.machine(fault.machine()), machine.process()::kill);
+      stage.strike(fault, Damage.machine(fault.machine()), machine.server()::kill);
       disk.remount();
-      machine.serve();
+      machine.revive();
     };
   }
 
   /// The whole machine counts as away: `strace` stops it at every system call.
   private Stage.Action failSyncs(Fault fault) throws IOException {
-    Machine machine = cluster.machine(fault.machine());
+    ChaosMachine machine = cluster.machine(fault.machine());
     List<String> command = new ArrayList<>(List.of("strace", "-f", "-q", "-o", "/dev/null"));
-    command.addAll(List.of("-p", Long.toString(machine.process().pid())));
+    command.addAll(List.of("-p", Long.toString(machine.server().pid())));
     try (Stream<Path> all = Files.list(cluster.disk(fault.slot()).path().resolve("volumes"))) {
       all.sorted().toList().forEach(file -> command.addAll(List.of("-P", file.toString())));
     }
@@ -219,14 +218,14 @@ final class Faults {
 
   /// Half of the time the device is not open meanwhile.
   private Stage.Action rot(Fault fault) throws IOException {
-    Machine machine = cluster.machine(fault.machine());
+    ChaosMachine machine = cluster.machine(fault.machine());
     Random random = new Random(fault.seed());
     if (random.nextBoolean()) {
-      stage.strike(fault, Damage.machine(fault.machine()), machine.process()::kill);
+      stage.strike(fault, Damage.machine(fault.machine()), machine.server()::kill);
     }
     Path disk = cluster.disk(fault.slot()).path();
     stage.strike(fault, Damage.copies(fault.slot()), () -> Rot.turnOver(disk, random));
-    return machine::serve;
+    return machine::revive;
   }
 
   private Stage.Action wipe(Fault fault) throws IOException {
@@ -236,10 +235,10 @@ final class Faults {
   }
 
   private void replace(Slot slot) throws IOException {
-    Machine machine = cluster.machine(slot.machine());
-    machine.run("disk", "close", "--force", slot.disk());
+    ChaosMachine machine = cluster.machine(slot.machine());
+    machine.must("disk", "close", "--force", slot.disk());
     cluster.disk(slot).replace();
-    machine.run("disk", "replace", slot.disk());
+    machine.must("disk", "replace", slot.disk());
   }
 
   /// Replaces a disk that works.
@@ -247,12 +246,12 @@ final class Faults {
   /// @return the image of the old one
   private Path replaced(Fault fault) throws IOException {
     Slot slot = fault.slot();
-    Machine machine = cluster.machine(slot.machine());
+    ChaosMachine machine = cluster.machine(slot.machine());
     Path old = options.work().resolve("old.img");
     stage.strike(
-        fault, Damage.copies(slot), () -> machine.run("disk", "close", "--force", slot.disk()));
+        fault, Damage.copies(slot), () -> machine.must("disk", "close", "--force", slot.disk()));
     cluster.disk(slot).takeOut(old);
-    machine.run("disk", "replace", slot.disk());
+    machine.must("disk", "replace", slot.disk());
     stage.recover();
     return old;
   }
@@ -269,12 +268,12 @@ final class Faults {
   /// victim starts with an image that lacks them, while that third one is cut off. If the image had
   /// a vote, reads would be stale.
   private Stage.Action bringBack(Fault fault, Path image, Duration length) throws IOException {
-    Machine victim = cluster.machine(fault.machine());
-    Machine behind = cluster.after(fault.machine(), 1);
-    Machine witness = cluster.after(fault.machine(), 2);
+    ChaosMachine victim = cluster.machine(fault.machine());
+    ChaosMachine behind = cluster.after(fault.machine(), 1);
+    ChaosMachine witness = cluster.after(fault.machine(), 2);
     stage.strike(fault, Damage.machine(behind.number()), () -> isolate(behind));
     Waiting.pause(length);
-    stage.strike(fault, Damage.machine(victim.number()), victim.process()::kill);
+    stage.strike(fault, Damage.machine(victim.number()), victim.server()::kill);
     stage.strike(fault, Damage.copies(fault.slot()), () -> cluster.disk(fault.slot()).putIn(image));
     stage.strike(
         fault,
@@ -283,46 +282,45 @@ final class Faults {
           isolate(witness);
           cluster.network().healAllBut(witness.number());
         });
-    victim.serve();
+    victim.revive();
     stage.expect(victim, behind);
     return cluster.network()::heal;
   }
 
-  private void joinAgain(Machine machine) throws IOException {
-    List<String> join = MachineCluster.invitation(cluster.after(machine.number(), 1));
-    machine.run(machine.settingUp(join.toArray(String[]::new)));
-    machine.serve();
+  private void joinAgain(ChaosMachine machine) throws IOException {
+    machine.must(cluster.after(machine.number(), 1).invitation() + machine.options());
+    machine.revive();
   }
 
   private Stage.Action loseAllHomes(Fault fault) throws IOException {
-    for (Machine machine : cluster.machines()) {
+    for (ChaosMachine machine : cluster.machines()) {
       stage.strike(fault, Damage.machine(machine.number()), machine::loseHome);
     }
     return () -> {
-      for (Machine machine : cluster.machines()) {
-        machine.run(machine.settingUp("cluster", "restore", cluster.backup().toString()));
-        machine.serve();
+      for (ChaosMachine machine : cluster.machines()) {
+        machine.must("cluster restore " + cluster.backup() + machine.options());
+        machine.revive();
       }
     };
   }
 
   /// The data of new rings must be in its place before addresses change.
-  private Stage.Action move(Fault fault, List<Machine> machines) throws IOException {
+  private Stage.Action move(Fault fault, List<ChaosMachine> machines) throws IOException {
     settle();
-    for (Machine machine : machines) {
-      stage.strike(fault, Damage.machine(machine.number()), machine.process()::stop);
+    for (ChaosMachine machine : machines) {
+      stage.strike(fault, Damage.machine(machine.number()), machine.server()::stop);
     }
     return () -> {
       List<String> command = new ArrayList<>(List.of("cluster", "readdress"));
-      for (Machine machine : machines) {
+      for (ChaosMachine machine : machines) {
         String old = machine.address();
         cluster.network().move(machine.number());
         stage.moved(machine);
         command.add(old + "=" + machine.address());
       }
-      for (Machine machine : machines) {
-        machine.run(command.toArray(String[]::new));
-        machine.serve();
+      for (ChaosMachine machine : machines) {
+        machine.must(command.toArray(String[]::new));
+        machine.revive();
       }
     };
   }

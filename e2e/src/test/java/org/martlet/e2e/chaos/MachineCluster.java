@@ -23,6 +23,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.Cluster;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// between the machines, and users whom the cluster stores.
 ///
 /// Threads: one at a time.
-final class MachineCluster implements AutoCloseable {
+final class MachineCluster extends Cluster<ChaosMachine> {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
   private static final String KEY = "a key of the chaos";
@@ -49,7 +50,6 @@ final class MachineCluster implements AutoCloseable {
 
   private final Network network;
   private final ChaosOptions options;
-  private final List<Machine> machines = new ArrayList<>();
   private @Nullable Backend backend;
   private @Nullable Credentials credentials;
 
@@ -58,24 +58,24 @@ final class MachineCluster implements AutoCloseable {
     this.network = network;
     this.options = options;
     for (int number = 1; number <= options.machines(); number++) {
-      machines.add(new Machine(number, options.work(), network, MachineSettings.of(options)));
+      add(new ChaosMachine(number, options.work(), network, MachineSettings.of(options)));
     }
   }
 
   /// Returns when all data is in its place.
   void found() throws IOException {
-    for (Machine machine : machines) {
+    for (ChaosMachine machine : machines()) {
       machine.mountDisks();
     }
-    Machine first = machine(1);
-    first.run(first.settingUp("cluster", "init", "--accept-plain"));
+    ChaosMachine first = machine(1);
+    first.must("cluster init --accept-plain" + first.options());
     if (options.erasure().isPresent()) {
       Files.writeString(first.clusterFile(), FIRST_POLICY, StandardOpenOption.APPEND);
     }
     if (options.mayCome(FaultKind.ALL_HOMES_LOST)) {
-      first.run("cluster", "backup", backup().toString());
+      first.must("cluster", "backup", backup().toString());
     }
-    first.launch(
+    first.begin(
         Map.of(
             "MARTLET_USER",
             Credentials.OPERATOR,
@@ -84,32 +84,25 @@ final class MachineCluster implements AutoCloseable {
             "MARTLET_SECRET_KEY",
             KEY),
         "serve");
-    List<String> join = new ArrayList<>(invitation(first));
+    String join = first.invitation();
     backend = new Backend(first.clusterFile(), first.rings());
     await(List.of(first), () -> whyNotReady(first));
-    join.add("--serve");
-    for (Machine other : machines.subList(1, size())) {
-      other.launch(Map.of(), other.settingUp(join.toArray(String[]::new)));
+    for (ChaosMachine other : machines().subList(1, size())) {
+      other.begin(join + " --serve" + other.options());
     }
     credentials = createUser(first);
-    awaitReady(machines);
+    awaitReady(machines());
     List<String> apply = new ArrayList<>(List.of("cluster", "apply", "--yes"));
     options.erasure().ifPresent(s -> apply.addAll(List.of("--erasure", "" + s, "--default")));
-    first.run(apply.toArray(String[]::new));
+    first.must(apply.toArray(String[]::new));
     backend = new Backend(first.clusterFile(), first.rings());
     awaitWell();
   }
 
-  /// The arguments with which another machine joins through this one.
-  static List<String> invitation(Machine member) throws IOException {
-    String printed = member.run("cluster", "invite");
-    return List.of(find("martlet (cluster join \\S+ \\S+)", printed).split(" "));
-  }
-
-  private Credentials createUser(Machine machine) throws IOException {
+  private Credentials createUser(ChaosMachine machine) throws IOException {
     String key = Files.writeString(options.work().resolve("key"), KEY).toString();
     String printed =
-        machine.run("users", "create", Credentials.USER, "--owner", "--s3-key", "--key-file", key);
+        machine.must("users", "create", Credentials.USER, "--owner", "--s3-key", "--key-file", key);
     return new Credentials(
         KEY,
         find("AWS_ACCESS_KEY_ID=(\\S+)", printed),
@@ -136,30 +129,21 @@ final class MachineCluster implements AutoCloseable {
   }
 
   int size() {
-    return machines.size();
-  }
-
-  List<Machine> machines() {
-    return List.copyOf(machines);
-  }
-
-  /// @param number from 1
-  Machine machine(int number) {
-    return machines.get(number - 1);
+    return machines().size();
   }
 
   /// The machine so many places after another, in a circle.
-  Machine after(int number, int places) {
-    return machines.get((number - 1 + places) % size());
+  ChaosMachine after(int number, int places) {
+    return machines().get((number - 1 + places) % size());
   }
 
   Medium disk(Slot slot) {
-    return machine(slot.machine()).disk(slot.disk());
+    return machine(slot.machine()).medium(slot.disk());
   }
 
   Slot slotOf(RingDevice device) {
-    Machine machine =
-        machines.stream()
+    ChaosMachine machine =
+        machines().stream()
             .filter(one -> one.address().equals(device.ip()))
             .findFirst()
             .orElseThrow();
@@ -193,11 +177,11 @@ final class MachineCluster implements AutoCloseable {
   }
 
   /// Waits until these machines have started, whatever their disks and the others do.
-  void awaitListening(List<Machine> some) {
+  void awaitListening(List<ChaosMachine> some) {
     some.forEach(machine -> await(some, () -> whySilent(machine)));
   }
 
-  private Optional<String> whySilent(Machine machine) {
+  private Optional<String> whySilent(ChaosMachine machine) {
     try {
       backend().get(machine.proxyAddress(), "/healthcheck");
       return Optional.empty();
@@ -206,7 +190,7 @@ final class MachineCluster implements AutoCloseable {
     }
   }
 
-  private void awaitReady(List<Machine> some) {
+  private void awaitReady(List<ChaosMachine> some) {
     some.forEach(machine -> await(some, () -> whyNotReady(machine)));
   }
 
@@ -215,20 +199,20 @@ final class MachineCluster implements AutoCloseable {
   ///
   /// @throws AssertionError if a server has ended by itself, or that does not come about
   void awaitWell() {
-    awaitReady(machines);
-    machines.forEach(machine -> await(machines, () -> whichDiskIsNotOnline(machine)));
-    await(machines, backend()::whoLacksAVote);
+    awaitReady(machines());
+    machines().forEach(machine -> await(machines(), () -> whichDiskIsNotOnline(machine)));
+    await(machines(), backend()::whoLacksAVote);
   }
 
-  private Optional<String> whyNotReady(Machine machine) {
+  private Optional<String> whyNotReady(ChaosMachine machine) {
     return backend()
-        .whyNotReady(machine.storageAddress())
+        .whyNotReady(machine.name())
         .or(() -> backend().whyNotReady(machine.proxyAddress()))
         .map(why -> machine + " is not ready: " + why);
   }
 
-  private Optional<String> whichDiskIsNotOnline(Machine machine) {
-    return Machine.DISKS.stream()
+  private Optional<String> whichDiskIsNotOnline(ChaosMachine machine) {
+    return ChaosMachine.DISKS.stream()
         .map(disk -> new Slot(machine.number(), disk))
         .flatMap(
             slot ->
@@ -241,7 +225,7 @@ final class MachineCluster implements AutoCloseable {
   /// As its object server reports it, with the reason if there is one.
   String stateOf(Slot slot) {
     try {
-      String address = machine(slot.machine()).storageAddress();
+      String address = machine(slot.machine()).name();
       return JsonMapper.shared()
           .readTree(backend().get(address, "/recon/martlet/devices").body())
           .path("devices")
@@ -260,12 +244,12 @@ final class MachineCluster implements AutoCloseable {
 
   /// @param living must not end meanwhile
   /// @param obstacle empty when the waiting is over
-  void await(List<Machine> living, Supplier<Optional<String>> obstacle) {
+  void await(List<ChaosMachine> living, Supplier<Optional<String>> obstacle) {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (Optional<String> why = obstacle.get(); why.isPresent(); why = obstacle.get()) {
-      for (Machine machine : living) {
+      for (ChaosMachine machine : living) {
         if (!machine.isAlive()) {
-          throw new AssertionError(machine + " has ended by itself, see " + machine.log());
+          throw new AssertionError(machine + " has ended by itself, see " + machine.logFile());
         }
       }
       if (System.nanoTime() - deadline > 0) {
@@ -277,7 +261,7 @@ final class MachineCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    machines.forEach(Machine::close);
+    super.close();
     network.close();
   }
 }

@@ -38,7 +38,7 @@ final class RingChanges {
   void change(long seed) throws IOException {
     settle();
     Random random = new Random(seed);
-    Machine operator = cluster.machine(1 + random.nextInt(cluster.size()));
+    ChaosMachine operator = cluster.machine(1 + random.nextInt(cluster.size()));
     Path builders = Files.createTempDirectory(work, "builders");
     for (LayoutRing ring : new LayoutFile(operator.rings()).read().orElseThrow().rings()) {
       Files.write(builders.resolve(ring.name() + ".builder"), ring.builderFile());
@@ -51,10 +51,10 @@ final class RingChanges {
         Stream.concat(Stream.of("ring", "push"), rings.stream().map(Path::toString))
             .toArray(String[]::new);
     // As it says itself, if a server has not answered in time.
-    if (operator.attempt(push).exitCode() != 0) {
-      operator.run(push);
+    if (operator.run(push).exitCode() != 0) {
+      operator.must(push);
     }
-    operator.run("cluster", "adopt", "--builders", builders.toString());
+    operator.must("cluster", "adopt", "--builders", builders.toString());
     moving = true;
   }
 
@@ -66,7 +66,7 @@ final class RingChanges {
     }
     Slot slot =
         new Fault(FaultKind.RING, 1 + random.nextInt(cluster.size()), random.nextLong()).slot();
-    boolean mayEmpty = slot.equals(new Slot(cluster.size(), Machine.DISKS.getLast()));
+    boolean mayEmpty = slot.equals(new Slot(cluster.size(), ChaosMachine.DISKS.getLast()));
     double share = SHARES.get(random.nextInt(SHARES.size() - (mayEmpty ? 0 : 1)));
     List<Path> rings = new ArrayList<>();
     for (String name : backend.ringNames()) {
@@ -89,9 +89,9 @@ final class RingChanges {
 
   /// Servers look at their files every few seconds.
   private void handOut(List<Path> rings, Random random) throws IOException {
-    List<Machine> machines = new ArrayList<>(cluster.machines());
+    List<ChaosMachine> machines = new ArrayList<>(cluster.machines());
     Collections.shuffle(machines, random);
-    for (Machine machine : machines) {
+    for (ChaosMachine machine : machines) {
       for (Path ring : rings) {
         Path arriving = machine.rings().resolve(ring.getFileName() + ".arriving");
         Files.copy(ring, arriving);
@@ -109,7 +109,7 @@ final class RingChanges {
   /// Waits until the data of the last change is in its place.
   void settle() throws IOException {
     if (moving) {
-      cluster.machine(1).run("cluster", "apply", "--yes");
+      cluster.machine(1).must("cluster", "apply", "--yes");
     }
     moving = false;
   }

@@ -50,10 +50,10 @@ final class Stage {
 
   /// Waits until the proxies of these machines answer, and sends all clients there, although they
   /// may still have to refuse them.
-  void expect(Machine... some) throws IOException {
+  void expect(ChaosMachine... some) throws IOException {
     quietly(() -> cluster.awaitListening(List.of(some)));
     Set<Integer> away = new HashSet<>(timeline.machinesAway());
-    Stream.of(some).map(Machine::number).forEach(away::remove);
+    Stream.of(some).map(ChaosMachine::number).forEach(away::remove);
     checker.avoid(away);
   }
 
@@ -76,7 +76,7 @@ final class Stage {
   }
 
   /// Tells clients a machine's new address.
-  void moved(Machine machine) {
+  void moved(ChaosMachine machine) {
     checker.tell("moved " + machine.number() + " " + machine.url());
   }
 }

@@ -18,15 +18,18 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.control.machine.Network.Ports;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.SwiftClient;
 import picocli.CommandLine;
 
 /// A home, its disks and its server process, at a loopback address that no other test uses. Server
-/// and commands are those of the release that is installed on it.
-public final class Machine implements AutoCloseable {
+/// and commands are those of the release that is installed on it. Subclasses mount file
+/// systems as its disks, and put it into a network namespace.
+public class Machine implements AutoCloseable {
   public static final String USER = "main:admin";
   public static final String ACCESS_KEY = "FIRSTOPERATOR";
 
@@ -36,8 +39,8 @@ public final class Machine implements AutoCloseable {
   /// The ports are below those of `FreePorts`, and of the system. The golden machines have them.
   public static final int STORAGE_PORT = 14_200;
 
-  private static final int PORT = 14_080;
-  private static final int CONSOLE_PORT = 14_090;
+  private static final Ports PORTS = new Ports(14_080, 14_090, STORAGE_PORT);
+  private static final Pattern TROUBLE = Pattern.compile("WARN|ERROR|^martlet: ");
 
   private final Path root;
   private final List<Path> disks = new ArrayList<>();
@@ -73,6 +76,23 @@ public final class Machine implements AutoCloseable {
     return this;
   }
 
+  /// Removes variables from all later starts.
+  protected final void unset(Map<String, String> some) {
+    variables.keySet().removeAll(some.keySet());
+  }
+
+  protected final Map<String, String> variables() {
+    return Map.copyOf(variables);
+  }
+
+  protected Ports ports() {
+    return PORTS;
+  }
+
+  public Path root() {
+    return root;
+  }
+
   /// A disk of all later starts.
   public Machine add(Path disk) {
     disks.add(disk);
@@ -94,15 +114,15 @@ public final class Machine implements AutoCloseable {
 
   /// As commands name it.
   public String name() {
-    return address + ":" + STORAGE_PORT;
+    return address() + ":" + ports().storage();
   }
 
   public String url() {
-    return "http://" + address + ":" + PORT;
+    return "http://" + address() + ":" + ports().clients();
   }
 
   public String console() {
-    return "http://" + address + ":" + CONSOLE_PORT + "/";
+    return "http://" + address() + ":" + ports().console() + "/";
   }
 
   public Path home() {
@@ -118,7 +138,7 @@ public final class Machine implements AutoCloseable {
   }
 
   /// The options that name its disks.
-  public String disks() {
+  public String diskOptions() {
     return disks.stream().map(disk -> " --disk " + disk).collect(Collectors.joining());
   }
 
@@ -126,14 +146,34 @@ public final class Machine implements AutoCloseable {
   public String options() {
     disks.forEach(disk -> disk.toFile().mkdirs());
     return " --address %s --storage-port %d --port %d --console-port %d"
-            .formatted(address, STORAGE_PORT, PORT, CONSOLE_PORT)
-        + disks();
+            .formatted(address(), ports().storage(), ports().clients(), ports().console())
+        + diskOptions();
   }
 
   /// Starts a command that becomes the server, and does not wait for it.
   public Machine begin(String command) {
-    server = MartletProcess.start(variables, words(command));
+    return begin(Map.of(), command);
+  }
+
+  /// @param once variables for this start only
+  public Machine begin(Map<String, String> once, String command) {
+    Map<String, String> all = new HashMap<>(variables);
+    all.putAll(once);
+    server = spawn(all, words(command));
     return this;
+  }
+
+  protected MartletProcess spawn(Map<String, String> environment, List<String> command) {
+    return MartletProcess.start(environment, command);
+  }
+
+  /// The last one that was started.
+  public MartletProcess server() {
+    return server;
+  }
+
+  public boolean isAlive() {
+    return server != null && server.isAlive();
   }
 
   /// The server may still wait for other machines.
@@ -168,7 +208,7 @@ public final class Machine implements AutoCloseable {
 
   /// With its disks on the command line.
   public void serve() {
-    begin("serve" + disks().replace(" --disk", "")).awaitStart();
+    begin("serve" + diskOptions().replace(" --disk", "")).awaitStart();
   }
 
   /// Starts machines that need each other to become ready.
@@ -181,9 +221,8 @@ public final class Machine implements AutoCloseable {
     assertThat(server.stop()).as(server.output()).isZero();
   }
 
-  /// @param name as for `kill`
-  public void signal(String name) {
-    succeed(MartletProcess.run(List.of("kill", "-" + name, "" + server.pid()), null), name);
+  public void kill() {
+    server.close();
   }
 
   /// The jar of the running JVM, as the operating system reports it.
@@ -209,7 +248,7 @@ public final class Machine implements AutoCloseable {
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       HttpRequest ready = HttpRequest.newBuilder(URI.create(url() + "/ready")).build();
       Waiting.await(
-          address + " to be ready",
+          address() + " to be ready",
           () -> http.send(ready, BodyHandlers.discarding()).statusCode() == 200);
     }
   }
@@ -232,33 +271,52 @@ public final class Machine implements AutoCloseable {
         lines);
   }
 
-  /// Runs a command in this process, which saves the start of a JVM. It must succeed.
+  /// Runs a command in this process, which saves the start of a JVM.
+  public Finished attempt(Object command, String... arguments) {
+    StringWriter printed = new StringWriter();
+    return new Finished(execute(command, arguments, printed, printed), printed.toString());
+  }
+
+  /// The same for a command that must succeed.
   ///
   /// @return its standard output
   public String call(Object command, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    List<String> words = new ArrayList<>(List.of(arguments));
-    words.add("--home=" + home());
-    int code =
-        new CommandLine(command)
-            .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(words.toArray(String[]::new));
-    assertThat(code).as("%s%s", out, err).isZero();
+    assertThat(execute(command, arguments, out, err))
+        .as("%s: %s%s", List.of(arguments), out, err)
+        .isZero();
     return out.toString();
   }
 
-  private static String succeed(Finished done, String what) {
+  private int execute(Object command, String[] arguments, StringWriter out, StringWriter err) {
+    return new CommandLine(command)
+        .setOut(new PrintWriter(out, true))
+        .setErr(new PrintWriter(err, true))
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .execute(
+            Stream.concat(Stream.of(arguments), Stream.of(clusterOption())).toArray(String[]::new));
+  }
+
+  /// How a command in another process's environment finds the cluster.
+  public String clusterOption() {
+    return "--home=" + home();
+  }
+
+  protected static String succeed(Finished done, String what) {
     assertThat(done.exitCode()).as("%s%n%s", what, done.output()).isZero();
     return done.output();
   }
 
-  private List<String> words(String... command) {
-    List<String> words = new ArrayList<>(List.of(String.join(" ", command).split(" ")));
-    words.addFirst(release.resolve("martlet").toString());
-    words.add("--home=" + home());
+  protected final List<String> words(String... command) {
+    List<String> words =
+        new ArrayList<>(List.of("env", "MARTLET_HOME=" + home(), "" + release.resolve("martlet")));
+    words.addAll(List.of(String.join(" ", command).split(" ")));
     return words;
+  }
+
+  protected final Path release() {
+    return release;
   }
 
   /// All that its last server process has printed.
@@ -266,12 +324,12 @@ public final class Machine implements AutoCloseable {
     return server == null ? "" : server.output();
   }
 
+  /// The last warnings and errors of its server.
   public String warnings() {
-    return log()
-        .lines()
-        .filter(Pattern.compile("WARN|ERROR").asPredicate())
-        .limit(40)
-        .collect(Collectors.joining("\n", address + ":\n", ""));
+    List<String> lines = log().lines().filter(TROUBLE.asPredicate()).toList();
+    return lines.stream()
+        .skip(Math.max(0, lines.size() - 20))
+        .collect(Collectors.joining("\n", address() + ":\n", ""));
   }
 
   /// Kills its server.

@@ -1,2 +1,2 @@
-/// The machines of the README: a home, disks, and `martlet serve` in a process of its own.
+/// The machines and the cluster of the README: homes, disks, and `martlet serve` in processes.
 package org.martlet.e2e.machine;

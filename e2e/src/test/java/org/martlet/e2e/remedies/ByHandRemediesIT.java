@@ -47,9 +47,9 @@ class ByHandRemediesIT extends RemedyCase {
       root = "%s"
       """;
 
-  private Machine desk;
-  private List<Machine> nodes;
-  private Machine last;
+  private MountedMachine desk;
+  private List<MountedMachine> nodes;
+  private MountedMachine last;
   private Rings rings;
 
   @Override
@@ -59,33 +59,34 @@ class ByHandRemediesIT extends RemedyCase {
     last = nodes.getLast();
     rings = new Rings(desk.root());
     Map<String, Integer> ports = Map.of("object", 0, "fragments", 0, "container", 1, "account", 2);
-    ports.forEach((ring, port) -> rings.create(ring, Machine.PORT + port, nodes));
-    for (Machine machine : List.of(desk, nodes.get(0), nodes.get(1), last)) {
+    ports.forEach((ring, port) -> rings.create(ring, MountedMachine.STORAGE_PORT + port, nodes));
+    for (MountedMachine machine : List.of(desk, nodes.get(0), nodes.get(1), last)) {
       for (String ring : ports.keySet()) {
         rings.copy(ring, machine);
       }
       machine.edit("cluster.toml", text -> CLUSTER);
     }
-    for (Machine node : nodes) {
-      configure(node, "object-server.toml", "port = " + Machine.PORT);
+    for (MountedMachine node : nodes) {
+      configure(node, "object-server.toml", "port = " + MountedMachine.STORAGE_PORT);
       configure(
           node,
           "container-server.toml",
-          "container_port = %d\naccount_port = %d".formatted(Machine.PORT + 1, Machine.PORT + 2));
-      node.disks().forEach(disk -> node.must(new InitDeviceCommand(), disk.directory().toString()));
+          "container_port = %d\naccount_port = %d"
+              .formatted(MountedMachine.STORAGE_PORT + 1, MountedMachine.STORAGE_PORT + 2));
+      node.disks().forEach(disk -> node.call(new InitDeviceCommand(), disk.directory().toString()));
       node.launch(Map.of());
     }
-    nodes.forEach(Machine::awaitStart);
+    nodes.forEach(MountedMachine::awaitStart);
     site.awaitHealth();
   }
 
-  private static void configure(Machine node, String file, String ports) throws IOException {
-    node.edit(file, text -> NODE.formatted(node.host(), ports, node.root().resolve("disks")));
+  private static void configure(MountedMachine node, String file, String ports) throws IOException {
+    node.edit(file, text -> NODE.formatted(node.address(), ports, node.root().resolve("disks")));
   }
 
   private void push(String ring) throws IOException {
     rings.copy(ring, desk);
-    desk.must(new RingCommand(), "push");
+    desk.call(new RingCommand(), "push");
   }
 
   /// A new version that moves nothing.
@@ -133,9 +134,9 @@ class ByHandRemediesIT extends RemedyCase {
   @Test
   @Cures(RING_UNKNOWN)
   void theLastServerGetsANewPolicy() throws IOException {
-    rings.create("object-1", Machine.PORT, nodes);
+    rings.create("object-1", MountedMachine.STORAGE_PORT, nodes);
     addPolicy(desk);
-    for (Machine node : nodes.subList(0, 2)) {
+    for (MountedMachine node : nodes.subList(0, 2)) {
       addPolicy(node);
       node.restart();
     }
@@ -146,7 +147,7 @@ class ByHandRemediesIT extends RemedyCase {
     warning.machine().restart();
   }
 
-  private void addPolicy(Machine machine) throws IOException {
+  private void addPolicy(MountedMachine machine) throws IOException {
     rings.copy("object-1", machine);
     machine.edit("cluster.toml", text -> text + "[[storage_policy]]\nindex = 1\nname = \"new\"\n");
   }
@@ -155,14 +156,15 @@ class ByHandRemediesIT extends RemedyCase {
   @Cures(PEER_UNREACHABLE)
   void aWrongAddressForReplicationIsChanged() throws IOException {
     // Nothing listens at the operator's machine.
-    replicateAt(desk.host());
+    replicateAt(desk.address());
 
     site.await(PEER_UNREACHABLE).says("set_info --change-replication-ip", "push");
-    replicateAt(last.host());
+    replicateAt(last.address());
   }
 
   private void replicateAt(String host) throws IOException {
-    rings.run("account", "set_info", "--yes", "--ip", last.host(), "--change-replication-ip", host);
+    rings.run(
+        "account", "set_info", "--yes", "--ip", last.address(), "--change-replication-ip", host);
     rings.run("account", "write_ring");
     push("account");
   }

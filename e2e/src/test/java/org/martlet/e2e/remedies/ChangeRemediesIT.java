@@ -30,7 +30,7 @@ import org.martlet.e2e.Injected;
 /// Problems whose causes or remedies change a `martlet serve` for good.
 @Tag("remedies")
 class ChangeRemediesIT extends RemedyCase {
-  private Machine machine;
+  private MountedMachine machine;
 
   @Override
   void setUp() throws IOException {
@@ -77,12 +77,12 @@ class ChangeRemediesIT extends RemedyCase {
     serve(Map.of());
     for (String name : List.of("one", "two")) {
       Path directory = Files.createDirectories(machine.root().resolve(name));
-      machine.must(new DiskCommands(), "add", "--no-mount-check", directory.toString());
+      machine.call(new DiskCommands(), "add", "--no-mount-check", directory.toString());
     }
     site.apply();
 
     Warning warning = site.await(SHARED_FILE_SYSTEM).says("fail together", "a disk of its own");
-    assertThat(machine.run(new StatusCommand()).output()).containsOnlyOnce("fail together");
+    assertThat(machine.attempt(new StatusCommand()).output()).containsOnlyOnce("fail together");
     String directory = machine.mountAnother().directory().toString();
     machine.paste(warning.command("martlet disk add").replace("DIR", directory));
     machine.paste(warning.command("martlet disk remove"));
@@ -91,7 +91,7 @@ class ChangeRemediesIT extends RemedyCase {
   /// The first step is stored, and its data does not move.
   private void beginToApply() {
     site.replication("pause");
-    assertThat(machine.run(new ApplyCommand(), "--yes", "--timeout=3").output())
+    assertThat(machine.attempt(new ApplyCommand(), "--yes", "--timeout=3").output())
         .contains("the time is over");
   }
 
@@ -104,7 +104,7 @@ class ChangeRemediesIT extends RemedyCase {
     try (Injected fault = Injected.into(machine.server(), blob, "pread64:error=EIO")) {
       fault.awaitAttached();
       // Each device reads its replica for this.
-      machine.run(new WhereCommand(), "/AUTH_main/photos/large");
+      machine.attempt(new WhereCommand(), "/AUTH_main/photos/large");
     }
 
     Warning warning = site.await(DISK_ERRORS);

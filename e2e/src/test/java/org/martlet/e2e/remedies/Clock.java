@@ -13,7 +13,7 @@ import org.martlet.e2e.FakeClock;
 /// The clock of a server, which is wrong until it is set.
 record Clock(Path file) {
   /// @param offset such as `-2d`
-  static Clock off(Machine machine, String offset) throws IOException {
+  static Clock off(MountedMachine machine, String offset) throws IOException {
     assumeTrue(FakeClock.isPossible(), "not run: faketime is not installed");
     return new Clock(Files.writeString(machine.root().resolve("clock"), offset + "\n"));
   }

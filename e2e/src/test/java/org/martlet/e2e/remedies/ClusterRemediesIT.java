@@ -37,9 +37,9 @@ import org.martlet.e2e.MartletProcess;
 /// The cluster of the README: three machines with two disks each, and erasure coding 4+2.
 @Tag("remedies")
 class ClusterRemediesIT extends RemedyCase {
-  private Machine first;
-  private Machine second;
-  private Machine third;
+  private MountedMachine first;
+  private MountedMachine second;
+  private MountedMachine third;
 
   @Override
   void setUp() throws IOException {
@@ -125,7 +125,7 @@ class ClusterRemediesIT extends RemedyCase {
         "the first passes",
         all -> !all.isEmpty() && all.stream().allMatch(pass -> pass.hasNonNull("last_complete")));
     third.kill();
-    first.run(new ReplicationCommand(), "pass");
+    first.attempt(new ReplicationCommand(), "pass");
     site.awaitPasses(
         first,
         "a pass that misses the third machine",
@@ -164,7 +164,7 @@ class ClusterRemediesIT extends RemedyCase {
     site.await(CERTIFICATE_REFUSED).says("restart it").machine().restart();
   }
 
-  private static Path certificate(Machine machine) {
+  private static Path certificate(MountedMachine machine) {
     return new Home(machine.home()).certificate().certificate();
   }
 
@@ -183,7 +183,7 @@ class ClusterRemediesIT extends RemedyCase {
     first.edit("cluster.toml", text -> rightHere);
   }
 
-  private static String changeSecret(Machine machine) throws IOException {
+  private static String changeSecret(MountedMachine machine) throws IOException {
     return machine.edit(
         "cluster.toml",
         text -> text.replaceFirst("(?m)^secret = .*", "secret = \"that-of-another-cluster\""));
@@ -280,7 +280,7 @@ class ClusterRemediesIT extends RemedyCase {
   @Test
   @Cures(RECORDS_HELD)
   void oldRecordsAreHandedOver() throws IOException {
-    Machine holder = new OldWrite(site, "old", Duration.ofDays(10)).toAHandoff();
+    MountedMachine holder = new OldWrite(site, "old", Duration.ofDays(10)).toAHandoff();
 
     site.await(RECORDS_HELD).says("raise reclaim_age in [deletions]");
     String usual =

@@ -48,7 +48,7 @@ class DiskRemediesIT extends RemedyCase {
   private static final Map<String, String> AUDITING =
       Map.of("MARTLET_OBJECT_SERVER__STORE__AUDIT_INTERVAL", "2 s");
 
-  private Machine machine;
+  private MountedMachine machine;
   private Disk disk;
 
   @Override
@@ -155,8 +155,8 @@ class DiskRemediesIT extends RemedyCase {
   }
 
   /// Whether all replicas are there and sound. The devices read them for that.
-  private static boolean where(Machine machine, String name) {
-    return machine.run(new WhereCommand(), "/AUTH_main/photos/" + name).exitCode() == 0;
+  private static boolean where(MountedMachine machine, String name) {
+    return machine.attempt(new WhereCommand(), "/AUTH_main/photos/" + name).exitCode() == 0;
   }
 
   @Test
@@ -195,7 +195,7 @@ class DiskRemediesIT extends RemedyCase {
     rot(disk.blobs().getFirst());
     machine.restart(AUDITING);
 
-    site.await(OBJECTS_DAMAGED).says("replication restores them");
+    site.await(OBJECTS_DAMAGED).says("repair restores them");
     Waiting.await("the repair", () -> where(machine, "large"));
     site.awaitHealth(OBJECTS_DAMAGED);
 
@@ -234,7 +234,7 @@ class DiskRemediesIT extends RemedyCase {
       slow.awaitAttached();
       opening =
           CompletableFuture.runAsync(
-              () -> machine.run(new DiskCommands(), "add", disk.name()),
+              () -> machine.attempt(new DiskCommands(), "add", disk.name()),
               Thread::startVirtualThread);
       site.await(DISK_OPENING).says("wait");
     }
@@ -251,7 +251,7 @@ class DiskRemediesIT extends RemedyCase {
       slow.awaitAttached();
       opening =
           CompletableFuture.runAsync(
-              () -> machine.run(new DiskCommands(), "add", disk.name()),
+              () -> machine.attempt(new DiskCommands(), "add", disk.name()),
               Thread::startVirtualThread);
       site.await(LISTINGS_OPENING).says("wait");
     }
@@ -279,12 +279,12 @@ class DiskRemediesIT extends RemedyCase {
   @Cures({Problem.LISTINGS_REBUILDING, Problem.BUCKETS_CLOSED, Problem.FSCK_DAMAGE})
   void lostListingsAreRebuiltAndTheirBucketIsReopened() throws IOException {
     for (Disk each : machine.disks()) {
-      machine.must(new DiskCommands(), "close", each.name(), "--force");
+      machine.call(new DiskCommands(), "close", each.name(), "--force");
       machine.paste("cd " + each.directory() + " && rm -r listings settings.log");
     }
-    machine.run(new DiskCommands(), "add", disk.name());
+    machine.attempt(new DiskCommands(), "add", disk.name());
     site.await(Problem.LISTINGS_REBUILDING).says("bring back");
-    machine.disks().forEach(each -> machine.run(new DiskCommands(), "add", each.name()));
+    machine.disks().forEach(each -> machine.attempt(new DiskCommands(), "add", each.name()));
 
     Warning closed = site.await(Problem.BUCKETS_CLOSED);
     assertThat(machine.paste("! " + closed.json().path("command").asString()))

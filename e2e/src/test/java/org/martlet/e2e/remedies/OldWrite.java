@@ -24,11 +24,11 @@ record OldWrite(Site site, String name, Duration age) {
     }
   }
 
-  Machine toAHandoff() {
+  MountedMachine toAHandoff() {
     return send(false, 0);
   }
 
-  private Machine send(boolean isPrimary, int number) {
+  private MountedMachine send(boolean isPrimary, int number) {
     Cluster cluster = ServerFiles.cluster(site.here().etc().resolve("cluster.toml"));
     Ring ring = cluster.objectRing(cluster.policies().find(0).orElseThrow()).current();
     String path = "/AUTH_main/" + Site.BUCKET + "/" + name;

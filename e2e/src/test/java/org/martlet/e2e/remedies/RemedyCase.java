@@ -62,7 +62,7 @@ abstract class RemedyCase {
       site.checkObjects();
       isReusable = isShared();
     } catch (AssertionError | Exception e) {
-      e.addSuppressed(new AssertionError(site.logs()));
+      e.addSuppressed(new AssertionError(site.warnings()));
       throw e;
     } finally {
       if (!isReusable) {

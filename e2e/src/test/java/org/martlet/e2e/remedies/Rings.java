@@ -21,12 +21,12 @@ record Rings(Path directory) {
   }
 
   /// Three replicas on all disks, with a zone for each machine.
-  void create(String ring, int port, List<Machine> machines) {
+  void create(String ring, int port, List<MountedMachine> machines) {
     run(ring, "create", "6", "3", "0");
-    for (Machine machine : machines) {
+    for (MountedMachine machine : machines) {
       for (Disk disk : machine.disks()) {
         int zone = machines.indexOf(machine) + 1;
-        String device = "r1z%d-%s:%d/%s".formatted(zone, machine.host(), port, disk.name());
+        String device = "r1z%d-%s:%d/%s".formatted(zone, machine.address(), port, disk.name());
         run(ring, "add", device, "100");
       }
     }
@@ -34,9 +34,9 @@ record Rings(Path directory) {
   }
 
   /// Rebalances until no replica has to move.
-  void setWeight(String ring, int weight, Machine... machines) {
-    for (Machine machine : machines) {
-      run(ring, "set_weight", "--yes", machine.host(), Integer.toString(weight));
+  void setWeight(String ring, int weight, MountedMachine... machines) {
+    for (MountedMachine machine : machines) {
+      run(ring, "set_weight", "--yes", machine.address(), Integer.toString(weight));
     }
     for (int replica = 0; replica < 3; replica++) {
       run(ring, "pretend_min_part_hours_passed");
@@ -48,7 +48,7 @@ record Rings(Path directory) {
     return directory.resolve(ring + ".ring.gz");
   }
 
-  void copy(String ring, Machine to) throws IOException {
+  void copy(String ring, MountedMachine to) throws IOException {
     Path rings = Files.createDirectories(to.etc().resolve("rings"));
     Files.copy(file(ring), rings.resolve(ring + ".ring.gz"), StandardCopyOption.REPLACE_EXISTING);
   }

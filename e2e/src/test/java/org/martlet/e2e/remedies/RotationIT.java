@@ -30,7 +30,7 @@ import org.martlet.launcher.membership.InviteCommand;
 /// The commands that replace the secrets of the README's cluster, while clients use all machines.
 @Tag("remedies")
 class RotationIT extends RemedyCase {
-  private final List<Machine> machines = new ArrayList<>();
+  private final List<MountedMachine> machines = new ArrayList<>();
 
   @Override
   void setUp() throws IOException {
@@ -45,15 +45,15 @@ class RotationIT extends RemedyCase {
     site.storeFirstObjects();
   }
 
-  private Machine first() {
+  private MountedMachine first() {
     return machines.getFirst();
   }
 
-  private static SwiftClient logIn(Machine at) {
-    return SwiftClient.login(at.url(), "main:admin", Machine.SECRET);
+  private static SwiftClient logIn(MountedMachine at) {
+    return SwiftClient.login(at.url(), "main:admin", MountedMachine.SECRET);
   }
 
-  private static String read(Machine machine, String file) {
+  private static String read(MountedMachine machine, String file) {
     try {
       return Files.readString(machine.home().resolve(file));
     } catch (IOException e) {
@@ -61,7 +61,7 @@ class RotationIT extends RemedyCase {
     }
   }
 
-  private static String secretOf(Machine machine) {
+  private static String secretOf(MountedMachine machine) {
     return read(machine, "etc/cluster.toml").replaceFirst("(?s).*\nsecret = \"([^\"]*).*", "$1");
   }
 
@@ -125,7 +125,7 @@ class RotationIT extends RemedyCase {
           first().paste(backUp);
           assertThat(early.head("/photos").statusCode()).isEqualTo(204);
           clients.set(logInEverywhere());
-          for (Machine machine : machines) {
+          for (MountedMachine machine : machines) {
             Waiting.await(
                 "the end of the old secret",
                 () -> machine.server().output().contains("no longer accepted"));
@@ -146,7 +146,7 @@ class RotationIT extends RemedyCase {
     machines.forEach(
         machine -> assertThat(machine.server().output()).doesNotContain(secretOf(machine)));
     // The settings no longer need the old sealing key.
-    Machine second = machines.get(1);
+    MountedMachine second = machines.get(1);
     String usual = second.edit("cluster.toml", text -> text.replaceAll("other_sealing_key.*", ""));
     second.restart();
     assertThat(first().paste("martlet config get read_only.allow_deletes")).contains("true");
@@ -158,11 +158,11 @@ class RotationIT extends RemedyCase {
   @Test
   @Cures({})
   void nothingChangesWhileAMachineIsDownAndAnInterruptedChangeIsCompleted() throws Exception {
-    Machine last = machines.getLast();
+    MountedMachine last = machines.getLast();
     String before = read(first(), "etc/cluster.toml");
     last.stop();
     for (Object command : List.of(new ChangeSecretCommand(), new ChangeAuthorityCommand())) {
-      assertThat(first().run(command).output()).contains(last.host(), "Nothing was changed");
+      assertThat(first().attempt(command).output()).contains(last.address(), "Nothing was changed");
     }
     assertThat(read(first(), "etc/cluster.toml")).isEqualTo(before);
     last.start();
@@ -170,7 +170,7 @@ class RotationIT extends RemedyCase {
     // The last machine has taken the second step, and the others have not.
     String old = secretOf(first());
     String next = "the-secret-of-an-interrupted-change";
-    for (Machine machine : machines) {
+    for (MountedMachine machine : machines) {
       String lines =
           machine == last
               ? "secret = \"%s\"\nother_secret = \"%s\"  # the previous one".formatted(next, old)
@@ -182,7 +182,7 @@ class RotationIT extends RemedyCase {
       machine.restart();
     }
 
-    assertThat(first().must(new ChangeSecretCommand())).contains("interrupted");
+    assertThat(first().call(new ChangeSecretCommand())).contains("interrupted");
 
     assertThat(machines).map(RotationIT::secretOf).containsOnly(next);
     assertThat(machines)
@@ -203,8 +203,9 @@ class RotationIT extends RemedyCase {
               .collect(Collectors.joining());
       first().paste(all + "wait");
 
-      logInEverywhere()
-          .forEach(client -> assertThat(client.head("/photos").statusCode()).isEqualTo(204));
+      for (SwiftClient client : logInEverywhere()) {
+        assertThat(client.head("/photos").statusCode()).isEqualTo(204);
+      }
       first().paste("martlet cluster " + change);
     }
 
@@ -238,7 +239,7 @@ class RotationIT extends RemedyCase {
     String oldCertificate = read(machines.getLast(), "tls/server.pem");
     String oldToken =
         first()
-            .must(new InviteCommand())
+            .call(new InviteCommand())
             .replaceFirst("(?s).*(martlet cluster join \\S+ \\S+).*", "$1");
     List<SwiftClient> clients = logInEverywhere();
 
@@ -248,15 +249,16 @@ class RotationIT extends RemedyCase {
         .hasSize(1)
         .doesNotContain(oldKey);
     assertThat(read(first(), "tls/ca.pem")).doesNotContain(Files.readString(old));
-    Machine fourth = site.newMachine(1);
+    MountedMachine fourth = site.newMachine(1);
     assertThat(
             fourth.paste(
                 "! %s --disk %s --home %s --address %s"
-                    .formatted(oldToken, fourth.disk(1).directory(), fourth.home(), fourth.host())))
+                    .formatted(
+                        oldToken, fourth.disk(1).directory(), fourth.home(), fourth.address())))
         .contains("another cluster than the token");
     fourth.join(first());
     machines.getLast().restart();
-    for (Machine machine : List.of(first(), machines.getLast(), fourth)) {
+    for (MountedMachine machine : List.of(first(), machines.getLast(), fourth)) {
       for (Path trusted : List.of(old, first().home().resolve("tls/ca.pem"))) {
         first()
             .paste(
@@ -265,7 +267,7 @@ class RotationIT extends RemedyCase {
       }
     }
     assertThat(read(machines.getLast(), "tls/server.pem")).isNotEqualTo(oldCertificate);
-    first().paste("martlet cluster remove " + fourth.host());
+    first().paste("martlet cluster remove " + fourth.address());
     site.apply();
     fourth.stop();
   }
@@ -274,19 +276,19 @@ class RotationIT extends RemedyCase {
   @Cures({})
   void oneBackupHasTheScopeKeysAndKeepsThemWhileNoServerTellsThem() throws Exception {
     first().paste("martlet config set encryption.objects all");
-    machines.forEach(Machine::restart);
+    machines.forEach(MountedMachine::restart);
     assertThat(site.client().put("/photos/sealed", new byte[9]).statusCode()).isEqualTo(201);
     Path file = first().root().resolve("backup");
 
-    assertThat(first().must(new BackupCommand(), file.toString()))
+    assertThat(first().call(new BackupCommand(), file.toString()))
         .contains("scope keys of encrypted objects (1)");
     String saved = Files.readString(file);
-    assertThat(first().must(new EncryptionCommand(), "restore", file.toString()))
+    assertThat(first().call(new EncryptionCommand(), "restore", file.toString()))
         .contains("0 scope keys of 1");
 
-    machines.forEach(Machine::stop);
-    assertThat(first().must(new BackupCommand(), file.toString())).contains("may LACK scope keys");
+    machines.forEach(MountedMachine::stop);
+    assertThat(first().call(new BackupCommand(), file.toString())).contains("may LACK scope keys");
     assertThat(file).hasContent(saved);
-    machines.forEach(Machine::start);
+    machines.forEach(MountedMachine::start);
   }
 }

@@ -45,7 +45,7 @@ import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 /// The settings and the neighbours of one `martlet serve`.
 @Tag("remedies")
 class ServerRemediesIT extends RemedyCase {
-  private Machine machine;
+  private MountedMachine machine;
 
   @Override
   void setUp() throws IOException {
@@ -102,7 +102,7 @@ class ServerRemediesIT extends RemedyCase {
     machine.close(machine.disk(2));
     machine.close(machine.disk(3));
 
-    site.await(NO_MAJORITY).says("bring the nodes back, and wait for replication");
+    site.await(NO_MAJORITY).says("bring the nodes back, and wait for repair");
     machine.open(machine.disk(2));
     machine.open(machine.disk(3));
 
@@ -125,7 +125,7 @@ class ServerRemediesIT extends RemedyCase {
   @Test
   @Cures(JOB_PAUSED)
   void aPausedServiceIsResumed() {
-    machine.must(new JobsCommand(), "pause", "unclaimed events");
+    machine.call(new JobsCommand(), "pause", "unclaimed events");
 
     site.await(JOB_PAUSED).says("unclaimed events is paused").runCommand();
   }
@@ -134,10 +134,10 @@ class ServerRemediesIT extends RemedyCase {
   @Cures(IMPORT_OPEN)
   void aForgottenImportIsFinished() throws IOException {
     site.client().createContainer("imported");
-    Path secret = Files.writeString(machine.root().resolve("secret"), Machine.SECRET);
+    Path secret = Files.writeString(machine.root().resolve("secret"), MountedMachine.SECRET);
     machine.paste(
         "martlet remote add old %s --access-key %s --secret-file %s"
-            .formatted(machine.url(), Machine.ACCESS_KEY, secret));
+            .formatted(machine.url(), MountedMachine.ACCESS_KEY, secret));
     machine.paste("martlet import run old --bucket imported --yes");
     machine.edit("cluster.toml", text -> text + "\n[health]\nimport_warning = \"1 s\"\n");
 
@@ -188,7 +188,8 @@ class ServerRemediesIT extends RemedyCase {
   @Test
   @Cures({MIRROR_BROKEN, MIRROR_INCOMPLETE, MIRROR_SOURCE_SILENT, MIRROR_BEHIND})
   void aMirrorIsMended() throws IOException {
-    try (var s3 = new Tenant(machine.url(), "main").s3(Machine.ACCESS_KEY, Machine.SECRET)) {
+    try (var s3 =
+        new Tenant(machine.url(), "main").s3(MountedMachine.ACCESS_KEY, MountedMachine.SECRET)) {
       LocalMirror.create(s3, "sent");
       machine.paste("martlet mirror break sent");
       site.client().post("/sent-copy", "X-Container-Meta-Quota-Bytes", "1");
@@ -260,7 +261,7 @@ class ServerRemediesIT extends RemedyCase {
               text ->
                   text
                       + "\n[[event_receiver]]\nname = \"audit\"\nurl = \"http://%s:%d/\"\n"
-                          .formatted(machine.host(), receiver.getAddress().getPort()));
+                          .formatted(machine.address(), receiver.getAddress().getPort()));
       machine.restart();
       site.client().createContainer("watched");
       QueueConfiguration queue =
@@ -291,13 +292,13 @@ class ServerRemediesIT extends RemedyCase {
         .region(Region.US_EAST_1)
         .credentialsProvider(
             StaticCredentialsProvider.create(
-                AwsBasicCredentials.create(Machine.ACCESS_KEY, Machine.SECRET)))
+                AwsBasicCredentials.create(MountedMachine.ACCESS_KEY, MountedMachine.SECRET)))
         .build();
   }
 
   /// A web server that answers everything with one status.
   private HttpServer standIn(AtomicInteger status) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress(machine.host(), 0), 0);
+    HttpServer server = HttpServer.create(new InetSocketAddress(machine.address(), 0), 0);
     server.createContext(
         "/",
         exchange -> {
@@ -317,7 +318,7 @@ class ServerRemediesIT extends RemedyCase {
     int port = old.getAddress().getPort();
     String alone;
     try {
-      String line = "proxies = [\"http://%s:%d\"]\n".formatted(machine.host(), port);
+      String line = "proxies = [\"http://%s:%d\"]\n".formatted(machine.address(), port);
       alone =
           machine.edit("cluster.toml", text -> text.replace("[cluster]\n", "[cluster]\n" + line));
 
@@ -328,7 +329,8 @@ class ServerRemediesIT extends RemedyCase {
     Map<String, String> ports =
         Map.of(
             "MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", Integer.toString(port),
-            "MARTLET_PROXY_SERVER__METRICS__BIND_PORT", Integer.toString(Machine.PORT + 6));
+            "MARTLET_PROXY_SERVER__METRICS__BIND_PORT",
+                Integer.toString(MountedMachine.STORAGE_PORT + 6));
     String file = machine.etc().resolve("proxy-server.toml").toString();
     try (var proxy = MartletProcess.start(ports, "proxy-server", file)) {
       proxy.await(Pattern.compile(" ready$"));

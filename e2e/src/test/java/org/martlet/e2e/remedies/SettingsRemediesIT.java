@@ -31,9 +31,9 @@ class SettingsRemediesIT extends RemedyCase {
       """;
   private static final String PASSWORD = "a-password-that-no-disk-may-have";
 
-  private Machine first;
-  private Machine second;
-  private Machine third;
+  private MountedMachine first;
+  private MountedMachine second;
+  private MountedMachine third;
 
   @Override
   void setUp() throws IOException {
@@ -48,11 +48,11 @@ class SettingsRemediesIT extends RemedyCase {
   }
 
   private String config(String... arguments) {
-    return first.must(new ConfigCommand(), arguments);
+    return first.call(new ConfigCommand(), arguments);
   }
 
-  private static int put(Machine at) throws IOException {
-    return SwiftClient.login(at.url(), "main:admin", Machine.SECRET)
+  private static int put(MountedMachine at) throws IOException {
+    return SwiftClient.login(at.url(), "main:admin", MountedMachine.SECRET)
         .put("/" + Site.BUCKET + "/probe", new byte[1])
         .statusCode();
   }
@@ -68,7 +68,7 @@ class SettingsRemediesIT extends RemedyCase {
 
     assertThat(first.paste("martlet config set read_only.read_only true"))
         .contains(
-            "read_only.read_only = true  # from the cluster", "No answer from " + third.host())
+            "read_only.read_only = true  # from the cluster", "No answer from " + third.address())
         .doesNotContain("restart");
     assertThat(List.of(put(first), put(second))).containsOnly(405);
 
@@ -79,13 +79,13 @@ class SettingsRemediesIT extends RemedyCase {
             !config("get", "read_only").contains("No answer")
                 && !config("get", "read_only.read_only").contains("default"));
     assertThat(put(third)).isEqualTo(405);
-    Machine fourth = site.newMachine(1);
+    MountedMachine fourth = site.newMachine(1);
     fourth.join(second);
     assertThat(put(fourth)).isEqualTo(405);
 
     assertThat(config("unset", "read_only")).contains("read_only.read_only = false  # the default");
     assertThat(List.of(put(first), put(third), put(fourth))).containsOnly(201);
-    first.paste("martlet cluster remove " + fourth.host());
+    first.paste("martlet cluster remove " + fourth.address());
     site.apply();
     fourth.stop();
     assertThat(first.home().resolve("rings/layout.json")).content().contains("\"version\" : 1");
@@ -102,9 +102,9 @@ class SettingsRemediesIT extends RemedyCase {
 
     SwiftClient.login(second.url(), "shared:reader", PASSWORD).createContainer("theirs");
     Path backup = first.root().resolve("backup");
-    first.must(new BackupCommand(), backup.toString());
+    first.call(new BackupCommand(), backup.toString());
     third.stop();
-    for (Machine machine : List.of(first, second, third)) {
+    for (MountedMachine machine : List.of(first, second, third)) {
       machine.paste("! grep -r -l %s %s/".formatted(PASSWORD, machine.disk(1).directory()));
       assertThat(machine.server().output()).doesNotContain(PASSWORD);
     }
@@ -118,7 +118,7 @@ class SettingsRemediesIT extends RemedyCase {
   }
 
   @Test
-  @Cures({})
+  @Cures(SETTINGS_REFUSED)
   void aMachineThatLacksTheKeyOfTheSettingsStartsOnlyWhenItIsTold() throws IOException {
     config("set", "read_only.allow_deletes", "true");
     third.stop();
@@ -162,7 +162,7 @@ class SettingsRemediesIT extends RemedyCase {
 
     wrong.forEach(
         (words, complaint) -> {
-          Finished done = first.run(new ConfigCommand(), "set", words.get(0), words.get(1));
+          Finished done = first.attempt(new ConfigCommand(), "set", words.get(0), words.get(1));
           assertThat(done.exitCode()).as(done.output()).isEqualTo(1);
           assertThat(done.output()).contains(complaint);
         });
@@ -175,7 +175,7 @@ class SettingsRemediesIT extends RemedyCase {
   void anOperatorChangesSettingsByALogInButNamesNoFile() throws IOException {
     String login =
         "ST_KEY=%s martlet config %%s --as main:admin --auth %s/auth/v1.0"
-            .formatted(Machine.SECRET, second.url());
+            .formatted(MountedMachine.SECRET, second.url());
 
     assertThat(first.paste(login.formatted("set client_api.trusted_proxies 10.0.0.0/8")))
         .contains("[\"10.0.0.0/8\"]");
@@ -199,12 +199,13 @@ class SettingsRemediesIT extends RemedyCase {
     String usual =
         second.edit("proxy-server.toml", text -> text + "[read_only]\nread_only = true\n");
     second.reload();
-    site.await(SETTINGS_DIFFER).says("read_only.read_only (" + second.host());
+    site.await(SETTINGS_DIFFER).says("read_only.read_only (" + second.address());
 
-    assertThat(config("set", "read_only.read_only", "false")).contains("override", second.host());
+    assertThat(config("set", "read_only.read_only", "false"))
+        .contains("override", second.address());
     assertThat(put(second)).isEqualTo(405);
     assertThat(site.await(SETTINGS_DIFFER).runCommand())
-        .contains("read_only.read_only = true  # from the machine's file, on " + second.host());
+        .contains("read_only.read_only = true  # from the machine's file, on " + second.address());
 
     second.edit("proxy-server.toml", text -> usual);
     second.reload();
@@ -224,7 +225,7 @@ class SettingsRemediesIT extends RemedyCase {
     assertThat(client.put("/photos/longer", new byte[1]).statusCode()).isEqualTo(400);
 
     assertThat(config("unset", "constraints"))
-        .contains("restart " + first.host() + ":" + Machine.PORT + " in turn");
+        .contains("restart " + first.address() + ":" + MountedMachine.STORAGE_PORT + " in turn");
     site.await(RESTART_NEEDED).machine().restart();
   }
 

@@ -1,37 +1,29 @@
 package org.martlet.e2e.remedies;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.martlet.cli.change.ApplyCommand;
 import org.martlet.cli.status.ReplicationCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.status.Problem;
 import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.Cluster;
+import org.martlet.e2e.machine.Ledger;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The machines of a cluster, its status, and the objects that it must keep.
-final class Site implements AutoCloseable {
-  static final String BUCKET = "photos";
+final class Site extends Cluster<MountedMachine> {
+  static final String BUCKET = Ledger.BUCKET;
 
-  /// Such a body has a file of its own, also as a fragment.
   /// A file of its own, also when repair has brought it.
   static final int LARGE = 2_200_000;
 
@@ -42,10 +34,8 @@ final class Site implements AutoCloseable {
   private static final AtomicInteger ADDRESSES = new AtomicInteger();
 
   private final Path root;
-  private final List<Machine> machines = new ArrayList<>();
   private final Set<Problem> met = EnumSet.noneOf(Problem.class);
-  private final Map<String, byte[]> objects = new HashMap<>();
-  private Machine here;
+  private MountedMachine here;
   private SwiftClient client;
   private boolean startsPasses = true;
 
@@ -54,38 +44,32 @@ final class Site implements AutoCloseable {
   }
 
   /// A machine with empty disks, on which nothing runs yet.
-  Machine newMachine(int disks) throws IOException {
+  MountedMachine newMachine(int disks) throws IOException {
     String host = NETWORK + (1 + ADDRESSES.getAndIncrement() % 250);
-    machines.add(new Machine(root.resolve(host), host, disks));
-    here = here == null ? machines.getFirst() : here;
-    return machines.getLast();
+    MountedMachine added = add(new MountedMachine(root.resolve(host), host, disks));
+    here = here == null ? added : here;
+    return added;
   }
 
-  /// The machine at which the operator sits. At first, it is the first one.
-  Machine here() {
+  @Override
+  public MountedMachine here() {
     return here;
   }
 
-  void sitAt(Machine other) {
+  void sitAt(MountedMachine other) {
     here = other;
   }
 
   /// @param about begins with its address
-  Machine machineAt(String about) {
-    return machines.stream()
-        .filter(machine -> about.startsWith(machine.host() + ":"))
+  MountedMachine machineAt(String about) {
+    return machines().stream()
+        .filter(machine -> about.startsWith(machine.address() + ":"))
         .findFirst()
         .orElseThrow(() -> new AssertionError("not a machine: " + about));
   }
 
-  void apply(String... options) {
-    List<String> all = new ArrayList<>(List.of(options));
-    all.add("--yes");
-    here.must(new ApplyCommand(), all.toArray(String[]::new));
-  }
-
   void replication(String action) {
-    here.must(new ReplicationCommand(), action);
+    here.call(new ReplicationCommand(), action);
   }
 
   /// Waits until the status reports a problem.
@@ -112,11 +96,11 @@ final class Site implements AutoCloseable {
                             && one.json().path("level").asString().equals("NOTE")));
   }
 
-  /// Meanwhile it starts replication passes, which servers would do twice a minute.
+  /// Meanwhile it starts repair passes, which servers would do twice a minute.
   private List<Warning> awaitStatus(String what, Predicate<List<Warning>> wanted) {
     Instant end = Instant.now().plus(PATIENCE);
     for (int look = 1; ; look++) {
-      Finished status = here.run(new StatusCommand(), "--json");
+      Finished status = here.attempt(new StatusCommand(), "--json");
       boolean answers = status.output().startsWith("{");
       List<Warning> warnings = answers ? warnings(status.output()) : List.of();
       if (answers && wanted.test(warnings)) {
@@ -127,7 +111,7 @@ final class Site implements AutoCloseable {
             "waited in vain for " + what + ": " + (answers ? warnings : status.output()));
       }
       if (look % LOOKS_PER_PASS == 0 && startsPasses) {
-        here.run(new ReplicationCommand(), "pass");
+        here.attempt(new ReplicationCommand(), "pass");
       }
       Waiting.pause(BETWEEN_LOOKS.multipliedBy(Math.min(look, 4)));
     }
@@ -142,17 +126,18 @@ final class Site implements AutoCloseable {
     startsPasses = true;
   }
 
-  /// Waits until the status has these replication passes for the disks of a machine.
-  void awaitPasses(Machine machine, String what, Predicate<List<JsonNode>> wanted) {
+  /// Waits until the status has these repair passes for the disks of a machine.
+  void awaitPasses(MountedMachine machine, String what, Predicate<List<JsonNode>> wanted) {
     Waiting.await(
         what,
         () ->
             wanted.test(
                 JsonMapper.shared()
-                    .readTree(here.run(new StatusCommand(), "--json").output())
+                    .readTree(here.attempt(new StatusCommand(), "--json").output())
                     .path("replication")
                     .valueStream()
-                    .filter(pass -> pass.path("node").asString().startsWith(machine.host() + ":"))
+                    .filter(
+                        pass -> pass.path("node").asString().startsWith(machine.address() + ":"))
                     .toList()));
   }
 
@@ -187,7 +172,7 @@ final class Site implements AutoCloseable {
 
   private boolean logIn() {
     try {
-      client = SwiftClient.login(machines.getFirst().url(), "main:admin", Machine.SECRET);
+      client = SwiftClient.login(machine(1).url(), "main:admin", MountedMachine.SECRET);
       return true;
     } catch (AssertionError notYet) {
       return false;
@@ -200,29 +185,10 @@ final class Site implements AutoCloseable {
 
   /// Stores an object that must be there at the end of each test.
   void store(String name, int size) throws IOException {
-    byte[] body = new byte[size];
-    new Random(name.hashCode()).nextBytes(body);
-    assertThat(client.put("/" + BUCKET + "/" + name, body).statusCode()).isEqualTo(201);
-    objects.put(name, body);
+    ledger().write(client, name, size);
   }
 
   void checkObjects() throws IOException {
-    for (Map.Entry<String, byte[]> object : objects.entrySet()) {
-      var response = client.get("/" + BUCKET + "/" + object.getKey());
-      assertThat(response.statusCode()).as(object.getKey()).isEqualTo(200);
-      assertThat(Arrays.equals(response.body(), object.getValue())).isTrue();
-    }
-    if (!objects.isEmpty()) {
-      assertThat(client.list(BUCKET)).containsAll(objects.keySet());
-    }
-  }
-
-  String logs() {
-    return machines.stream().map(Machine::log).collect(Collectors.joining("\n"));
-  }
-
-  @Override
-  public void close() {
-    machines.forEach(Machine::close);
+    ledger().check(client);
   }
 }

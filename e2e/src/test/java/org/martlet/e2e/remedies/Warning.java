@@ -24,7 +24,7 @@ record Warning(Site site, JsonNode json) {
   }
 
   /// The machine that it is about.
-  Machine machine() {
+  MountedMachine machine() {
     return site.machineAt(json.path("about").asString());
   }
 

@@ -24,7 +24,7 @@ class DeadDiskIT {
 
   @Test
   void theDataOfADeadDiskIsWholeAgainWithoutAnOperatorAndTheDiskCanReturn() throws IOException {
-    try (Machine host = ThreeMachines.machine(root, "127.0.66.1")) {
+    try (Machine host = RestoreCase.machine(root, "127.0.66.1")) {
       host.set("MARTLET_CLUSTER__DEAD_DISKS__AFTER", "4 s");
       host.set("MARTLET_CLUSTER__HEALTH__FILL_WARNING_PERCENT", "100");
       Path third = Files.createDirectory(host.disk("d3"));
@@ -41,7 +41,7 @@ class DeadDiskIT {
       assertThat(host.must("cluster apply --part-power 13 --yes"))
           .contains("raise the part power of the ring fragments-1 to 13", "0 B in 1 step");
 
-      Path dead = ThreeMachines.takeAway(host.disk("d2"));
+      Path dead = Mishaps.takeAway(host.disk("d2"));
       await(host, () -> host.log().contains("[drop dead disk d2 of " + host.name() + "] is done"));
 
       assertThat(audit(host)).containsOnlyOnce("cluster:DropDisk");

@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import com.google.common.primitives.Longs;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -17,11 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.martlet.common.runtime.Seeds;
-import org.martlet.e2e.FreePorts;
-import org.martlet.e2e.LocalCluster;
-import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 
 /// Random bucket policies, identity policies, ACLs, locks, and requests in both APIs. In the suite
 /// `simulations`, each goes to either of two proxies. After each step:
@@ -39,41 +36,31 @@ class RightsPropertyIT {
   private static final int FEW = 4;
 
   @Test
-  void everyRouteToAnEffectGetsTheVerdictOfTheManual(
-      Tenant tenant, Tenant other, LocalCluster cluster) throws Exception {
+  void everyRouteToAnEffectGetsTheVerdictOfTheManual(Tenant tenant, Tenant other, Machine second)
+      throws Exception {
     long[] seeds = Seeds.from(1, FEW, 8);
     Set<String> met = ConcurrentHashMap.newKeySet();
-    boolean hasSecond = Seeds.count(1, 2) == 2;
-    int port = hasSecond ? FreePorts.find(1).getFirst() : URI.create(tenant.url()).getPort();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        Clients clients = new Clients(tenant, other, URI.create("http://127.0.0.1:" + port))) {
-      Future<Optional<MartletProcess>> second =
-          threads.submit(
-              () -> hasSecond ? Optional.of(cluster.startProxy(port)) : Optional.empty());
-      try {
-        Bucket any = new Bucket(tenant, other, "rights");
-        Buckets.createNeighbours(clients, any);
-        // A change of settings waits for the other proxy's lease, so several seeds run at once.
-        for (List<Long> some : Lists.partition(Longs.asList(seeds), FEW)) {
-          List<Sequence> sequences =
-              some.stream()
-                  .map(
-                      seed ->
-                          new Sequence(
-                              seed, clients, new Bucket(tenant, other, "rights-" + seed), met))
-                  .toList();
-          setIdentityPolicies(sequences, clients, any);
-          second.get();
-          for (Future<Object> done :
-              threads.invokeAll(
-                  sequences.stream().map(one -> Executors.callable(one::run)).toList())) {
-            if (done.state() == Future.State.FAILED) {
-              throw new AssertionError(done.exceptionNow().getMessage(), done.exceptionNow());
-            }
+        Clients clients = new Clients(tenant, other, URI.create(second.url()))) {
+      Bucket any = new Bucket(tenant, other, "rights");
+      Buckets.createNeighbours(clients, any);
+      // A change of settings waits for the other proxy's lease, so several seeds run at once.
+      for (List<Long> some : Lists.partition(Longs.asList(seeds), FEW)) {
+        List<Sequence> sequences =
+            some.stream()
+                .map(
+                    seed ->
+                        new Sequence(
+                            seed, clients, new Bucket(tenant, other, "rights-" + seed), met))
+                .toList();
+        setIdentityPolicies(sequences, clients, any);
+        for (Future<Object> done :
+            threads.invokeAll(
+                sequences.stream().map(one -> Executors.callable(one::run)).toList())) {
+          if (done.state() == Future.State.FAILED) {
+            throw new AssertionError(done.exceptionNow().getMessage(), done.exceptionNow());
           }
         }
-      } finally {
-        second.get().ifPresent(MartletProcess::close);
       }
     }
     if (seeds[0] == 1 && seeds.length >= FEW) {

@@ -320,8 +320,6 @@ final class TerraformCalls {
     refused("NotImplemented", "PutBucketRequestPayment", () -> pay(Payer.REQUESTER));
     if (encrypts) {
       encryptByDefault(s3, bucket);
-    } else {
-      refused("NotImplemented", "encrypted_disks", () -> encryptByDefault(s3, bucket));
     }
     refused(
         "MalformedXML",

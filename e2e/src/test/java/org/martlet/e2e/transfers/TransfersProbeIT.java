@@ -78,10 +78,10 @@ class TransfersProbeIT {
 
   private void aMachineIsPaused() throws Exception {
     Transfers transfers = new Transfers(s3, BUCKETS, "paused");
-    c.signal("STOP");
+    c.server().signal("STOP");
     transfers.finish();
     transfers.check();
-    c.signal("CONT");
+    c.server().signal("CONT");
     await("status", "The cluster is healthy");
   }
 

@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The release `c6388556` imports multipart objects whose parts it then removes, and Ceph's large
 /// objects without their content. This build gets its machine, and brings the bytes back.
-@Tag("gate")
+@Tag("upgrades")
 class DamagedImportsIT {
   private static final String RUN = "import run old --yes --account photos --bucket ";
   private static final String RUN_CEPH = "import run ceph --yes --account photos";
