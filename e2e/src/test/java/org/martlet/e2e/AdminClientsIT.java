@@ -119,7 +119,6 @@ class AdminClientsIT {
   }
 
   @Test
-  @Tag("gate")
   void curlAndAmazonsSdkSignPathsQueriesAndBodies() throws Exception {
     assertThat(curl("/users", "-d", "{\"user\": \"lab:ann\"}")).contains("key_created");
     for (String path : List.of("/users/lab:ann", "/users/lab%3Aann", "/users?of=lab:ann&limit=1")) {
@@ -131,7 +130,6 @@ class AdminClientsIT {
   }
 
   @Test
-  @Tag("gate")
   void aSignatureMustBeInAHeaderAndCoverEverything() throws Exception {
     String body = "{\"user\": \"lab:eve\"}";
     SdkHttpRequest forAnother = signed(ROOT, "POST", "/api/v1/users", "{}", AuthLocation.HEADER);
@@ -148,7 +146,6 @@ class AdminClientsIT {
   }
 
   @Test
-  @Tag("gate")
   void anOperatorsKeyWithoutTheMarkCanCallNothing() throws Exception {
     JsonNode made = Json.MAPPER.readTree(curl("/keys", "-d", "{}"));
     var key =
@@ -168,7 +165,6 @@ class AdminClientsIT {
   }
 
   @Test
-  @Tag("gate")
   void aBucketNamedApiStaysReachable() {
     try (var s3 = new Tenant(url, "main").s3("root", SECRET)) {
       s3.createBucket(it -> it.bucket("api"));

@@ -45,7 +45,6 @@ class AuditLogIT {
   private volatile boolean isAway = true;
 
   @Test
-  @Tag("gate")
   void filesAndReceiverGetTheSameEntriesAndNoLogHasASecret() throws Exception {
     HttpServer receiver = receiver();
     Map<String, String> variables =

@@ -84,7 +84,6 @@ class BenchIT {
   }
 
   @Test
-  @Tag("gate")
   void itMeasuresAllPartsAndRemovesWhatItWrote() throws IOException {
     JsonNode report = JsonMapper.shared().readTree(bench(0, "--seconds 1 --json"));
 

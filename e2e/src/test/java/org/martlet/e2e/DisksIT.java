@@ -38,7 +38,6 @@ class DisksIT {
   @TempDir Path work;
 
   @Test
-  @Tag("gate")
   void disksComeAndGoWhileTheServerRuns() throws IOException {
     try (MartletProcess server = serve()) {
       server.await(Pattern.compile("^  home "));

@@ -57,7 +57,6 @@ class EncryptStoredIT {
   private final List<String> paths = new ArrayList<>();
 
   @Test
-  @Tag("gate")
   void clientsSeeNoChangeAndNoFileKeepsPlaintext() throws Exception {
     KeyFile.create(Files.createDirectory(data.resolve("etc")).resolve("test.keys"));
     Files.writeString(data.resolve("etc/proxy-server.toml"), CONFIG);

@@ -102,7 +102,6 @@ class EventsIT {
   }
 
   @Test
-  @Tag("gate")
   void noEventIsLostWhileReceiverAndClusterAreDown(@TempDir Path directory) throws Exception {
     int port = FreePorts.find(1).getFirst();
     HttpServer receiver = receiver(port);

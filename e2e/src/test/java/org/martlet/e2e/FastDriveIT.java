@@ -98,7 +98,6 @@ class FastDriveIT {
   }
 
   @Test
-  @Tag("gate")
   void aMachineGetsAnSsdLaterAndLosesNothingWithIt() throws IOException {
     Path ssd = Files.createDirectory(work.resolve("ssd"));
     try (MartletProcess plain = first()) {

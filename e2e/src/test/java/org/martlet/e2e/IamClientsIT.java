@@ -148,7 +148,6 @@ class IamClientsIT {
   }
 
   @Test
-  @Tag("gate")
   void disablingStopsEveryCredentialAtTheOtherProxy() throws Exception {
     cluster.client().createContainer("seam");
     mc("user add m dora a-password");

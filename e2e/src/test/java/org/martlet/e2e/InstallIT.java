@@ -61,7 +61,6 @@ class InstallIT {
 
   /// With one, the JVM does not start once the jar is gone from where the cache was made.
   @Test
-  @Tag("gate")
   void theCacheHasNoClassOfASealedJar() throws IOException {
     String cached = version(HOME.resolve("martlet"), "-XX:AOTMode=on -Xlog:class+load").output();
     Set<String> words = Set.copyOf(List.of(cached.split("\\s")));

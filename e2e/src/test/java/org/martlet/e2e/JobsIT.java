@@ -28,7 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `martlet jobs` in a cluster with two proxies.
 @Tag("features")
-@Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JobsIT {
   private static final String CONFIG =
@@ -161,7 +160,7 @@ class JobsIT {
 
   @Test
   void whatIsNotPossibleIsRefusedWithItsReason() throws IOException {
-    assertThat(jobs(1, "pause reconstruction")).contains("it is a part of replication");
+    assertThat(jobs(1, "pause reconstruction")).contains("it is a part of repair");
     assertThat(jobs(1, "rate expirer --bytes-per-second 2MiB")).contains("shares that of");
     assertThat(jobs(1, "rate replication --bytes-per-second 5")).contains("1 MiB");
     assertThat(jobs(1, "pause move/test/none")).contains("no job or service has that name");

@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// A server with one disk loses the SSD with its listings, at an address that no other test uses.
-@Tag("gate")
+@Tag("repair")
 class LostListingsIT {
   private static final String ADDRESS = "127.0.1.58";
   private static final String SECRET = "a secret of the app";

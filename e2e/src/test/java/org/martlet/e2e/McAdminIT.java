@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs with the real `mc admin`, in the styles of public set-ups, against `martlet server` with
 /// the smallest heap that it takes.
-@Tag("gate")
+@Tag("iam")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class McAdminIT {
   private static final String HOST = "127.0.1.171:18171";

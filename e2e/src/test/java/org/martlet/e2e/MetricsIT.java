@@ -146,7 +146,6 @@ class MetricsIT {
   }
 
   @Test
-  @Tag("gate")
   void theDocumentationNamesWhatIsThere() throws IOException {
     Map<String, String> pages = cluster.metrics();
     ScrapedMetrics metrics = new ScrapedMetrics();
@@ -194,7 +193,6 @@ class MetricsIT {
   }
 
   @Test
-  @Tag("gate")
   void whatAlertsAndDashboardNameIsThere() throws IOException {
     assumePrometheus();
     Path directory = Files.createDirectories(work.resolve("prometheus"));

@@ -98,7 +98,6 @@ class PackagesIT {
   }
 
   @Test
-  @Tag("gate")
   void theTarballServesWhereItIsUnpackedAndInstallsItself() throws IOException {
     Path unpacked = Files.createDirectory(machine.resolve("with a space"));
     run("tar", "-xzf", tarball, "-C", unpacked, "--strip-components=1");

@@ -199,7 +199,6 @@ class PartRemovalProbeIT {
   }
 
   @Test
-  @Tag("gate")
   void whateverEndsAnObjectFreesItsPartsAndNoOthers() throws IOException {
     for (String bucket : List.of("plain", "other", "versions", "legacy", "archive")) {
       s3.createBucket(to -> to.bucket(bucket));

@@ -19,7 +19,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// `martlet salvage` on the only disk of a killed server, at an address that no other test uses.
-@Tag("gate")
+@Tag("engine")
 class SalvagedDiskIT {
   private static final String ADDRESS = "127.0.1.57";
   private static final String SECRET = "a secret of the app";

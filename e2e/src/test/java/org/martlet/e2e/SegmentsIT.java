@@ -63,7 +63,6 @@ class SegmentsIT {
   }
 
   @Test
-  @Tag("gate")
   void aContainerLosesWhatNobodyRefersToIfItsOwnerWantsThat() throws Exception {
     Map<String, String> often =
         Map.of(

@@ -14,10 +14,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Servers as processes of their own, from the samples in `etc/`; one of four nodes dies.
+@Tag("operations")
 class SeparateProcessesProbeIT {
   private static final int OBJECTS = 60;
 

@@ -56,7 +56,6 @@ class ServeIT {
   }
 
   @Test
-  @Tag("gate")
   void keysAndDataOutliveTheDiskWithTheHomeAndTheFoundingOfACluster() throws IOException {
     String disk = work.resolve("d2").toString();
     String id;

@@ -91,7 +91,7 @@ class StatusIT {
         .contains("Capacity", "; 2 with earlier versions and parts;", "4 online")
         .doesNotContain("Replication\n");
     assertThat(well("status", "--all").output())
-        .contains("Capacity", "Nodes", "Devices", "Rings", "Replication")
+        .contains("Capacity", "Nodes", "Devices", "Rings", "Repair")
         .doesNotContain("\u001b");
     JsonNode status = json(well("status", "--json"));
     assertThat(status.path("format").asInt(0)).isEqualTo(1);
@@ -130,7 +130,6 @@ class StatusIT {
   }
 
   @Test
-  @Tag("gate")
   void anObjectIsFoundOnAllItsReplicasAndInItsListing() {
     assertThat(well("where", "/AUTH_test/c/small").output())
         .startsWith("3 of 3 primaries have the newest state; nothing to do.")

@@ -262,7 +262,6 @@ class StsIT {
   }
 
   @Test
-  @Tag("short")
   void aSessionPolicyLimitsTheKeyAndAllThatItAssumes() {
     AwsSessionCredentials key = assume(OWNER, ONLY_IN);
     AwsSessionCredentials next = assume(key, ONLY_IN.replace("lake/in/", ""));
@@ -420,7 +419,6 @@ class StsIT {
   }
 
   @Test
-  @Tag("gate")
   void keystonesUsersAreTheSameAtBothProxies() {
     TestKeystone.User boss = keystone.user("boss", keystone.project("films"), "swiftoperator");
     String project = boss.project().id();
@@ -511,7 +509,6 @@ class StsIT {
   }
 
   @Test
-  @Tag("gate")
   void aWebIdentityGetsWhatItsRuleSays() throws Exception {
     String jwt = issuer.token(Map.of("sub", "pod:backup"));
     secrets.add(jwt);
@@ -564,7 +561,6 @@ class StsIT {
   }
 
   @Test
-  @Tag("gate")
   void aDirectorysUserHasBothApisUntilSheIsRevoked() {
     String token = token("EXAMPLE\\Ann", PASSWORD);
     List<String> parts =

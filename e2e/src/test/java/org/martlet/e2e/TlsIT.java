@@ -83,7 +83,6 @@ class TlsIT {
 
   /// Over TLS it does not sign the pieces of a body, only what goes before them.
   @Test
-  @Tag("gate")
   void amazonsSdkStoresAndReads() throws IOException {
     try (S3Client s3 = client(authority.certificates())) {
       s3.createBucket(request -> request.bucket("sdk"));

@@ -28,7 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 /// What an operator sees of two tenants at two proxies, with the access log off.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("operations")
-@Tag("gate")
 class TraceAndUsageIT {
   private static final String SECRET = "sesame";
   private final HttpClient http =

@@ -200,7 +200,6 @@ class TwoProxiesIT {
 
   @Test
   @Tag("features")
-  @Tag("gate")
   void anOwnerManagesMembersThroughBothAtOnce() throws Exception {
     String key = user(one, "POST", "", "{\"user\": \"team:boss\", \"groups\": [\".admin\"]}");
     String token = SwiftClient.login(one, "team:boss", key).token();
@@ -233,7 +232,6 @@ class TwoProxiesIT {
 
   @Test
   @Tag("features")
-  @Tag("gate")
   void identityPoliciesOfOneBindBothApisAtTheOther() throws Exception {
     Path file =
         Files.writeString(

@@ -32,7 +32,7 @@ import org.martlet.e2e.MartletProcess.Finished;
 
 /// `martlet serve` with the JVM flags that users get. Servers with [MartletProcess#QUICK_START]
 /// never use the vector kernels for parity and MD5.
-@Tag("gate")
+@Tag("repair")
 class VectorKernelsIT {
   private static final String ADDRESS = "127.0.50.20";
   private static final String URL = "http://" + ADDRESS + ":14080";

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.MartletProcess.Finished;
 
 /// What `./check` asks Maven to do.
+@Tag("scripts")
 class CheckIT {
   private static final String COMMIT =
       "git add -A && git -c user.name=a -c user.email=a@localhost -c commit.gpgsign=false"

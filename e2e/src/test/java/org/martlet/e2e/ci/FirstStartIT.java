@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
@@ -15,6 +16,7 @@ import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess.Finished;
 
 /// `./martlet` in a checkout, with doubles of Maven and Java, and BusyBox's tools for GNU's.
+@Tag("scripts")
 class FirstStartIT {
   /// A training run lasts until the test ends it.
   private static final String JAVA =

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.martlet.e2e.upgrade.OldRelease;
 import org.opentest4j.TestAbortedException;
 
 /// `e2e/old-release` in a made-up repository, with a script in Maven's place.
+@Tag("scripts")
 class OldReleaseIT {
   private static final String MAVEN =
       """

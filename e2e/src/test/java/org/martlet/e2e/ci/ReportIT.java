@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess.Finished;
 
 /// `.ci/report` decides whether a run is green.
+@Tag("scripts")
 class ReportIT {
   private Sandbox checkout;
 

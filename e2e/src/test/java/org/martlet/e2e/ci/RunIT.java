@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.e2e.MartletProcess.Finished;
 
 /// What `.ci/run` installs and starts. The programs that it calls only print their arguments.
+@Tag("scripts")
 class RunIT {
   private Sandbox checkout;
 

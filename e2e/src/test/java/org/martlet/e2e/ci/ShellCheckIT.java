@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess.Finished;
 
+@Tag("scripts")
 class ShellCheckIT {
   private static final String CARELESS = "#!/bin/sh\nrm $1\n";
 

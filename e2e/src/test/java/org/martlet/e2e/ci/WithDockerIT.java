@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.martlet.e2e.MartletProcess.Finished;
 
 /// What `.ci/with-docker` decides, with fakes of all that needs root or an engine.
 @EnabledOnOs(OS.LINUX)
+@Tag("scripts")
 class WithDockerIT {
   @TempDir private Path root;
   private Sandbox checkout;

@@ -169,7 +169,6 @@ class BucketSettingsIT extends BucketCase {
   }
 
   @Test
-  @Tag("gate")
   void aLifecycleRuleSaysWhatItWouldRemove() throws Exception {
     create("settings-rules");
     s3("PUT", "/logs/a", "old");

@@ -39,7 +39,6 @@ class ChartsIT extends AdminCase {
   }
 
   @Test
-  @Tag("gate")
   void aNewClusterGetsNoDateAndALongHistoryIsReadByKeyboard() {
     asOperator("#/cluster/charts/");
     browser.awaitText("Too early to say when it will be full");

@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
 
 /// A served machine is administered by the admin API, by the console's aliases, and by commands.
 @Tag("operations")
-@Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClusterApiIT {
   private static final String OPERATOR = Machine.USER;

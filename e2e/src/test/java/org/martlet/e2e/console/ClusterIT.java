@@ -32,7 +32,6 @@ class ClusterIT extends ConsoleCase {
         .map(one => `${one.parentNode.querySelector('b').innerText}: ${one.innerText}`).join('\\n')""";
 
   @Test
-  @Tag("gate")
   void operatorsSeeHowTheClusterIs() {
     browser.press("Sign out");
     browser.press("Open as admin:admin");
@@ -44,7 +43,6 @@ class ClusterIT extends ConsoleCase {
   }
 
   @Test
-  @Tag("gate")
   void operatorsWatchAndBreakAMirror() {
     try (var s3 = new Tenant(cluster.url(), "test").s3()) {
       LocalMirror.create(s3, "mirrored");

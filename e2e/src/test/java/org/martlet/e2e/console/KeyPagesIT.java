@@ -63,7 +63,6 @@ class KeyPagesIT extends AdminCase {
   }
 
   @Test
-  @Tag("gate")
   void thePastedLinesListTheBuckets() throws IOException {
     assumeTrue(
         paste("command -v aws").exitCode() == 0,

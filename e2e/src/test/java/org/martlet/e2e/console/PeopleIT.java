@@ -61,7 +61,6 @@ class PeopleIT extends AdminCase {
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
 
   @Test
-  @Tag("gate")
   void anOperatorMakesAUserPutsHerIntoAGroupAndRemovesHer() throws Exception {
     user("birds:boss", ".admin").createContainer("nests");
     api("POST", "policies/writeonly/attach?account=birds", "{'groups': ['AUTH_test']}");

@@ -24,7 +24,6 @@ class FirstClusterIT {
   @TempDir Path work;
 
   @Test
-  @Tag("gate")
   void sevenCommandsMakeAClusterAndThreeAddAMachine() throws IOException {
     Optional<String> missing = Machines.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));

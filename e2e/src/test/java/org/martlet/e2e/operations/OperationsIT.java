@@ -32,7 +32,7 @@ class OperationsIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
   private static final String LEAK = "After a leak";
   private static final Pattern SETTING =
-      Pattern.compile("martlet config set ([\\w:-]+\\.[\\w.]+) ('[^']*'|\\w+)");
+      Pattern.compile("martlet config set ([a-z0-9_:-]+\\.[\\w.]+) ('[^']*'|\\w+)");
 
   /// A request with the token and the authority that a client has got at the beginning.
   private static final String EARLY_CLIENT =
@@ -129,7 +129,6 @@ class OperationsIT {
 
   private void awaitHealth() throws IOException {
     operator.type(
-        "s1",
-        "until martlet status > /dev/null; do sleep 1; martlet replication pass || true; done");
+        "s1", "until martlet status > /dev/null; do sleep 1; martlet repair pass || true; done");
   }
 }

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Amazon's SDK for Java sets up inventories, and the cluster writes their reports.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("features")
 class InventoryIT {
   private static final String CHECKSUM = "/manifest.checksum";
 

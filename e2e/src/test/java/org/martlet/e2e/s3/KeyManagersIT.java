@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /// A server with the doubles of all remote key managers. The suite `key-managers` holds these
 /// doubles to the real ones.
-@Tag("gate")
+@Tag("key-managers")
 class KeyManagersIT {
   private static final String USER =
       """

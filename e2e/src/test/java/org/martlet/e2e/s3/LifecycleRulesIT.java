@@ -95,7 +95,6 @@ class LifecycleRulesIT {
   }
 
   @Test
-  @org.junit.jupiter.api.Tag("gate")
   void whatRulesTakeGoesAndNothingElse() {
     s3.createBucket(request -> request.bucket("rules"));
     for (String key : List.of("tmp/1", "tmp/2", "keep", "tagged")) {

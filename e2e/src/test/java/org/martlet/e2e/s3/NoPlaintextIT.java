@@ -36,7 +36,6 @@ class NoPlaintextIT {
   private static final Base64.Encoder BASE64 = Base64.getEncoder();
 
   @Test
-  @Tag("gate")
   void noFileHasBodiesMetadataFingerprintsOrKeys(@TempDir Path data) throws Exception {
     Map<String, String> settings =
         Map.of(

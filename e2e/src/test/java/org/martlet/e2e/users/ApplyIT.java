@@ -78,7 +78,6 @@ class ApplyIT {
   }
 
   @Test
-  @Tag("gate")
   void theManualsFileIsShownAppliedAndRepeated() throws Exception {
     String page = Files.readString(MartletProcess.home().resolve("docs/run/apply.md"));
     String text =
