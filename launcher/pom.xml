@@ -155,24 +155,27 @@
     <plugins>
       <plugin>
         <!-- For Version. Without git, -Dmartlet.commit=HASH names the commit. -->
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <version>9.2.0</version>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
         <executions>
           <execution>
+            <phase>initialize</phase>
             <goals>
-              <goal>revision</goal>
+              <goal>run</goal>
             </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="git" dir="${project.basedir}/.." outputproperty="git.commit.id" errorproperty="git.error"
+                      failifexecutionfails="false">
+                  <!-- Not a repository in which these sources were unpacked. -->
+                  <env key="GIT_DIR" value=".git"/>
+                  <arg line="rev-parse HEAD"/>
+                </exec>
+              </target>
+            </configuration>
           </execution>
         </executions>
-        <configuration>
-          <useNativeGit>true</useNativeGit>
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-          <includeOnlyProperties>
-            <includeOnlyProperty>^git.commit.id$</includeOnlyProperty>
-          </includeOnlyProperties>
-        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
