@@ -82,7 +82,8 @@ class ChangeRemediesIT extends RemedyCase {
     site.apply();
 
     Warning warning = site.await(SHARED_FILE_SYSTEM).says("fail together", "a disk of its own");
-    assertThat(machine.attempt(new StatusCommand()).output()).containsOnlyOnce("fail together");
+    assertThat(machine.attempt(new StatusCommand()).output().replaceAll("\\s+", " "))
+        .containsOnlyOnce("fail together");
     String directory = machine.mountAnother().directory().toString();
     machine.paste(warning.command("martlet disk add").replace("DIR", directory));
     machine.paste(warning.command("martlet disk remove"));

@@ -19,6 +19,7 @@ import static org.martlet.control.status.Problem.OTHER_SECRET_HERE;
 import static org.martlet.control.status.Problem.PEER_MISSED;
 import static org.martlet.control.status.Problem.RECORDS_HELD;
 import static org.martlet.control.status.Problem.RING_DIFFERS;
+import static org.martlet.control.status.Problem.SETTINGS_DIFFER;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -288,7 +289,7 @@ class ClusterRemediesIT extends RemedyCase {
     holder.restart();
 
     Waiting.await("the handover", () -> site.client().list(Site.BUCKET).contains("old"));
-    site.awaitHealth();
+    site.awaitHealth(SETTINGS_DIFFER);
     holder.edit("cluster.toml", text -> usual);
     holder.restart();
   }
