@@ -185,7 +185,7 @@ class OneCauseTest {
   void anOlderDiskFormatIsANoteUntilOtherDevicesHaveTheNewOne() {
     formats.putAll(Map.of("m1:6200 d1", 2L, "m2:6200 d1", 1L));
     keys.put("m1:8080", KeyWatch.Report.OFF);
-    assertThat(judged().warnings()).as("without a master key").isEmpty();
+    theOne(Level.NOTE, "disk format", "the upgrade is not finished");
 
     keys.put("m1:8080", new KeyWatch.Report("on", "", List.of()));
     assertThat(theOne(Level.NOTE, "disk format", "encrypted writes are refused").command())
@@ -195,6 +195,9 @@ class OneCauseTest {
     theOne(Level.WARNING, "m2:6200 d1", "refuses encrypted writes");
 
     formats.put("m2:6200 d1", 3L);
+    theOne(Level.NOTE, "disk format", "the upgrade is not finished");
+
+    formats.replaceAll((device, format) -> 5L);
     assertThat(judged().warnings()).isEmpty();
   }
 

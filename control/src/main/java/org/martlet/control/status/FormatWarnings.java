@@ -5,10 +5,11 @@ import java.util.Map;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.storageservice.keystore.KeyWatch;
 
-/// Tells of object devices whose disk format has no place for encrypted objects, fragments and
-/// storage classes.
+/// Tells of object devices whose disk format is not the newest.
 final class FormatWarnings {
   private static final String FINALIZE = "martlet finalize";
+  private static final Remedy RAISE =
+      Remedy.anywhere("raise it when all servers are upgraded, and you will not go back", FINALIZE);
 
   private FormatWarnings() {}
 
@@ -23,9 +24,17 @@ final class FormatWarnings {
             .toList();
     boolean hasMasterKey = !clues.keys().values().stream().allMatch(KeyWatch.Report.OFF::equals);
     if (older.isEmpty() || (older.size() == formats.size() && !hasMasterKey && !hasClasses)) {
-      return;
-    }
-    if (older.size() == formats.size()) {
+      if (formats.values().stream().anyMatch(format -> format < DeviceIdentity.FORMAT_VERSION)) {
+        found.add(
+            Problem.NOT_FINALIZED,
+            ClusterStatus.Level.NOTE,
+            "disk format",
+            "devices have a format below "
+                + DeviceIdentity.FORMAT_VERSION
+                + ", so the upgrade is not finished",
+            RAISE);
+      }
+    } else if (older.size() == formats.size()) {
       found.add(
           Problem.NOT_FINALIZED,
           ClusterStatus.Level.NOTE,
@@ -34,8 +43,7 @@ final class FormatWarnings {
               + (hasClasses
                   ? ", bodies get no erasure coding, and storage classes have no effect"
                   : ""),
-          Remedy.anywhere(
-              "raise it when all servers are upgraded, and you will not go back", FINALIZE));
+          RAISE);
     } else {
       found.add(
           Problem.OLDER_FORMAT,

@@ -115,6 +115,14 @@ class ChangeRemediesIT extends RemedyCase {
   }
 
   @Test
+  @Cures(NOT_FINALIZED)
+  void theLastUpgradeIsFinished() throws IOException {
+    serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "4"));
+
+    site.await(NOT_FINALIZED).says("the upgrade is not finished").runCommand();
+  }
+
+  @Test
   @Cures({NOT_FINALIZED, OLDER_FORMAT})
   void theFormatIsRaised() throws IOException {
     serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "2"));
