@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.martlet.common.config.ConfigEntry;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigFiles;
@@ -93,11 +94,19 @@ public record HomeSecrets(Home home) {
     return new RotationStep.State(
         digest(now.secret().reveal()),
         digest(authorityKey),
-        digest(textOf(home.clusterFile()) + authorityKey + textOf(home.authority())),
+        digest(lasting(textOf(home.clusterFile())) + authorityKey + textOf(home.authority())),
         unfinished(),
         elsewhere.map(
             key ->
                 key + " is not a line of its cluster.toml, but comes from a variable or a file"));
+  }
+
+  /// Without the old secret, which the server removes by itself when its time is over.
+  private static String lasting(String clusterFile) {
+    return clusterFile
+        .lines()
+        .filter(line -> !(line.startsWith(OTHER + SECRET) && line.contains(UNTIL)))
+        .collect(Collectors.joining("\n"));
   }
 
   private Set<Part> unfinished() throws IOException {

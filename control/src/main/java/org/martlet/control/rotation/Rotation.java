@@ -44,6 +44,9 @@ public final class Rotation {
 
   private static final String INTERRUPTED = "An earlier change was interrupted, and is completed.";
 
+  private static final String NOTHING_NEW =
+      "This run has made nothing new. After a leak, run the command once more.";
+
   /// What each machine has answered last.
   private final Map<Endpoint, State> states = new LinkedHashMap<>();
 
@@ -77,6 +80,7 @@ public final class Rotation {
       progress.accept(INTERRUPTED);
       Instant end = give(interruptedSecret(), sealing ? own.newestSealingKey() : "", grace);
       if (sealing || !withSealingKey) {
+        progress.accept(NOTHING_NEW);
         return end;
       }
     } else if (states.values().stream().map(State::secret).distinct().count() > 1) {
@@ -151,6 +155,9 @@ public final class Rotation {
     progress.accept("All machines have a certificate from it.");
     take(step(Act.END_OLD_AUTHORITY, next), AGAIN);
     progress.accept("No machine trusts the old one.");
+    if (goesOn) {
+      progress.accept(NOTHING_NEW);
+    }
   }
 
   private static RotationStep step(Act act, Authority.Successor next) {

@@ -182,7 +182,7 @@ class RotationIT extends RemedyCase {
       machine.restart();
     }
 
-    assertThat(first().call(new ChangeSecretCommand())).contains("interrupted");
+    assertThat(first().call(new ChangeSecretCommand())).contains("interrupted", "After a leak");
 
     assertThat(machines).map(RotationIT::secretOf).containsOnly(next);
     assertThat(machines)
@@ -225,7 +225,7 @@ class RotationIT extends RemedyCase {
     // It has not been told to end the old one.
     Files.writeString(machines.getLast().home().resolve("tls/ca.pem"), old + trusted);
 
-    assertThat(first().paste("martlet cluster change-ca")).contains("interrupted");
+    assertThat(first().paste("martlet cluster change-ca")).contains("interrupted", "After a leak");
 
     assertThat(machines).map(one -> read(one, "tls/ca.key")).containsOnly(key);
     assertThat(machines).map(one -> read(one, "tls/ca.pem")).containsOnly(trusted);
@@ -287,7 +287,8 @@ class RotationIT extends RemedyCase {
         .contains("0 scope keys of 1");
 
     machines.forEach(MountedMachine::stop);
-    assertThat(first().call(new BackupCommand(), file.toString())).contains("may LACK scope keys");
+    assertThat(first().attempt(new BackupCommand(), file.toString()).output())
+        .contains("may LACK scope keys");
     assertThat(file).hasContent(saved);
     machines.forEach(MountedMachine::start);
   }

@@ -39,6 +39,7 @@ public final class BackupCommand implements Callable<Integer> {
     Logging.quiet();
     Home home = homes.existing();
     PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
     try {
       // This machine's files do not tell whether there are any: settings and variables count, too.
       ScopeKeyBackup keys = ScopeKeyBackup.of(home.clusterFile());
@@ -60,13 +61,14 @@ public final class BackupCommand implements Callable<Integer> {
             "It has the scope keys of encrypted objects (%d). New accounts get new ones, so repeat this regularly."
                 .formatted(keys.documents().size()));
       }
+      out.flush();
       keys.lack()
           .ifPresent(
               why ->
-                  out.println(
+                  err.println(
                       "It may LACK scope keys of encrypted objects (%s): repeat this when the cluster is healthy."
                           .formatted(Sheet.shown(why))));
-      out.flush();
+      err.flush();
       return 0;
     } catch (IOException e) {
       throw new UserMistake("there is no backup: " + Failures.inWords(e), e);
