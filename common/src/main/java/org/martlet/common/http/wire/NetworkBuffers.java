@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// When the limit is reached, a request for a buffer fails at once with [NoBuffer]. The caller then
 /// waits, or refuses its own request. The log reports this.
 ///
-/// - Bound: the JVM's limit of direct memory, which Netty counts for itself.
+/// - Bound: `io.netty.maxDirectMemory`, or else the JVM's limit of direct memory.
 /// - Threads: any.
 public final class NetworkBuffers extends AbstractByteBufAllocator {
   private static final Logger LOG = LoggerFactory.getLogger(NetworkBuffers.class);
