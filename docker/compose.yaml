@@ -51,6 +51,8 @@ services:
     build:
       context: ..
       dockerfile: docker/Dockerfile
+      args:
+        COMMIT: ${MARTLET_COMMIT:-}
     restart: "no"
     network_mode: none
     entrypoint: [/opt/martlet/docker/init]
