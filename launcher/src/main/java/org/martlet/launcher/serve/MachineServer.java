@@ -252,6 +252,9 @@ public final class MachineServer {
     context.running().add("first user", work).start();
     begun.complete(work);
     context.runtime().readiness().add(home.isAlone() ? work::whyNotReady : work::whyMemberNotReady);
+    // Also without a signal, the wait for the word "ready" must end with the server.
+    AutoCloseable endOfWelcome = context.runtime().readiness()::stopping;
+    context.running().add("welcome", endOfWelcome);
     return () -> {
       welcome(context.runtime().readiness(), banner, out);
       work.welcomed();
