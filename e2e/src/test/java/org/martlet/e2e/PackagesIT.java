@@ -33,7 +33,7 @@ class PackagesIT {
 
   /// The limit is 100 MB. The JVM's cache, which `--quick` leaves out, takes about 22, and
   /// the better compression of a real package saves about 6.
-  private static final long LARGEST = 100_000_000 - 22_000_000 + 6_000_000;
+  private static final long LARGEST = 80_000_000;
 
   private Path tarball;
   private Path debian;
