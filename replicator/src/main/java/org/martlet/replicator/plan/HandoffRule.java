@@ -18,8 +18,7 @@ import org.martlet.common.ring.RingDevice;
 ///
 /// A copy is dropped only if every primary by our ring is also a primary by its own ring, and has
 /// at least our state. The proof is either its clocks, if [RecordClocks#covers] ours, or its answer
-/// to a push of exactly the sequence that is still here. The exception is an old copy whose
-/// deletion one primary shows.
+/// to a push of exactly the sequence that is still here.
 ///
 /// - Threads: any; immutable.
 public final class HandoffRule {
@@ -69,8 +68,6 @@ public final class HandoffRule {
       // we pushed the deleted object now, it could come back there. So nothing else of ours
       // matters.
       findings.behind.clear();
-      // Nor does a silent primary. Once that is back, the tombstone may go before our next pass.
-      findings.reasons.removeIf(HandoffDecision.Reason.NoReport.class::isInstance);
     }
     if (findings.bodyMissing) {
       return new HandoffDecision.SetAside(listed.name());

@@ -3,6 +3,7 @@ package org.martlet.replicator.run;
 import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -48,7 +49,13 @@ final class DevicePass {
   ///
   /// @param root its digest when all others had the data
   /// @param silent the primaries that it waits for
-  record Stuck(Ring ring, Digest root, List<RingDevice> silent, SpaceExchange.Handover handover) {}
+  /// @param until when the others are asked again, whose new tombstones would not last for ever
+  record Stuck(
+      Ring ring,
+      Digest root,
+      List<RingDevice> silent,
+      SpaceExchange.Handover handover,
+      Instant until) {}
 
   /// What the passes of one worker share; several threads update it.
   ///
@@ -236,15 +243,15 @@ final class DevicePass {
     if (pass.isCurrent().getAsBoolean()) {
       PartitionId partition = step.partition();
       Digest root = roots().getOrDefault(partition, Digest.ZERO);
-      Stuck before = stuck.get(partition);
+      Optional<Stuck> still =
+          Optional.ofNullable(stuck.get(partition)).filter(one -> isStillStuck(one, root));
       SpaceExchange.Handover handover =
-          before != null && isStillStuck(before, root)
-              ? before.handover()
-              : exchange.giveAway(pass, step);
+          still.isPresent() ? still.get().handover() : exchange.giveAway(pass, step);
       List<RingDevice> silent =
           step.primaries().stream().filter(primary -> !pass.mayAsk(primary)).toList();
       if (handover.waitsForSilentOnly() && !silent.isEmpty()) {
-        stuck.put(partition, new Stuck(pass.ring(), root, silent, handover));
+        Instant until = still.map(Stuck::until).orElseGet(this::inHalfOfTheReclaimAge);
+        stuck.put(partition, new Stuck(pass.ring(), root, silent, handover, until));
         if (handover.held() == 0 && 2 * silent.size() <= step.primaries().size()) {
           report.delivered();
         }
@@ -260,8 +267,14 @@ final class DevicePass {
     report.partitionsDone(1);
   }
 
+  private Instant inHalfOfTheReclaimAge() {
+    Instant now = clock.instant();
+    return now.plus(Duration.between(pass.ages().heldBefore().toInstant(), now).dividedBy(2));
+  }
+
   private boolean isStillStuck(Stuck before, Digest root) {
     return before.ring() == pass.ring()
+        && clock.instant().isBefore(before.until())
         && before.root().equals(root)
         && before.silent().stream().noneMatch(pass::mayAsk);
   }

@@ -1,6 +1,7 @@
 package org.martlet.replicator.run;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -335,7 +336,10 @@ public final class ObjectExchange implements SpaceExchange {
     /// The primaries that had no room for a copy.
     private final SetMultimap<RecordName, RingDevice> full = HashMultimap.create();
 
+    private final NewerTombstones deletions;
+
     HandoffRound(Pass pass, List<RingDevice> primaries, List<RecordEntry> copies) {
+      this.deletions = new NewerTombstones(copies);
       this.pass = pass;
       this.primaries = primaries;
       this.copies = copies;
@@ -387,9 +391,26 @@ public final class ObjectExchange implements SpaceExchange {
       } else {
         drops.forEach(drop -> staying.add(drop.name()));
       }
+      takeTombstones();
       long kept = staying.size() + parked;
       return new Handover(
           copies.size() - kept - held.size() - aside, kept, silent, held.size(), parked);
+    }
+
+    private void takeTombstones() {
+      ListMultimap<RingDevice, RecordDifference.Push> wanted = deletions.of(staying);
+      for (RingDevice primary : wanted.keySet()) {
+        try {
+          // The primary is the source here.
+          new Pusher(peer(primary), senders)
+              .pushBatches(pass, local.asStandIn(), wanted.get(primary), new HashMap<>());
+        } catch (LocalFault ofTheSource) {
+          pass.failed(primary, ofTheSource.fault());
+        } catch (ReplicaFault busyHere) {
+          // The copies stay, so a later pass tries again.
+          return;
+        }
+      }
     }
 
     /// Whether all primaries have a copy but for full ones, and that is enough for now.
@@ -521,6 +542,7 @@ public final class ObjectExchange implements SpaceExchange {
           some.forEach(c -> answers.put(c.name(), new PrimaryReport.NotPrimary()));
           return;
         }
+        deletions.note(primary, theirs.page().entries());
         RecordPage left =
             new RecordPage(from, some.stream().filter(c -> from.contains(c.name())).toList());
         try {

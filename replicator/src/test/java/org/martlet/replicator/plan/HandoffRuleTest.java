@@ -259,15 +259,6 @@ class HandoffRuleTest {
   }
 
   @Example
-  void dropsSuchDataWithoutWaitingForSilentPrimaries() {
-    HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), any -> false);
-    Map<DeviceId, PrimaryReport> reports = all(holds(ModelState.tombstone(9)));
-    reports.remove(new DeviceId(2));
-    assertThat(later.decide(copy(PUT), reports)).isEqualTo(new HandoffDecision.Drop(HASH, 7));
-    assertThat(RULE.decide(copy(PUT), reports)).isInstanceOf(HandoffDecision.Wait.class);
-  }
-
-  @Example
   void pushesNothingPastReclaimBeforeEveryPrimaryWasAsked() {
     HandoffRule later = new HandoffRule(RING, SELF, Timestamp.ofTicks(6), any -> false);
     Map<DeviceId, PrimaryReport> reports = all(new PrimaryReport.Lacks());

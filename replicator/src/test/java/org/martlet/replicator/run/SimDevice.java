@@ -270,8 +270,9 @@ final class SimDevice {
   }
 
   /// @param bodySent whether the body of the state came along
-  MergeResult merge(RecordName hash, ModelState state, boolean bodySent, boolean due) {
-    if (!isPrimaryOf(hash)) {
+  MergeResult merge(
+      RecordName hash, ModelState state, boolean bodySent, boolean due, boolean standsIn) {
+    if (!standsIn && !isPrimaryOf(hash)) {
       return new MergeResult(MergeResult.Outcome.NOT_PRIMARY, null);
     }
     if (full) {

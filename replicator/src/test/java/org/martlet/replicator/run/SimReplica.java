@@ -24,12 +24,20 @@ final class SimReplica implements ObjectReplica, RepairSource {
   private final SimWorld world;
   private final SimNode from;
   private final SimNode to;
+  private boolean standsIn;
 
   /// @param from whose calls these are, in its present life
   SimReplica(SimWorld world, SimNode from, SimNode to) {
     this.world = world;
     this.from = from;
     this.to = to;
+  }
+
+  @Override
+  public ObjectReplica asStandIn() {
+    SimReplica same = new SimReplica(world, from, to);
+    same.standsIn = true;
+    return same;
   }
 
   private <T> T call(String what, SimWorld.Effect<T> effect) throws ReplicaFault {
@@ -126,7 +134,7 @@ final class SimReplica implements ObjectReplica, RepairSource {
     ModelState state = world.remembered(frame.bytes().getInt(frame.head().bytes()));
     FrameHead head = frame.head();
     boolean bodySent = head.bodyBytes() != FrameHead.OMITTED;
-    return to.device.merge(head.name(), state, bodySent, head.listingDue());
+    return to.device.merge(head.name(), state, bodySent, head.listingDue(), standsIn);
   }
 
   @Override
