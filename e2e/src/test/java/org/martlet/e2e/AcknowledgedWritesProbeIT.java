@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 
 /// Kills the whole cluster under 32 writers and compares what it serves afterwards with what it
 /// acknowledged before. `-Dprobe.rounds=20` for the long run.
@@ -35,7 +36,7 @@ class AcknowledgedWritesProbeIT {
     Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
     Map<String, Integer> attempted = new ConcurrentHashMap<>();
     Random random = new Random(SEED);
-    try (LocalCluster cluster = LocalCluster.up(data)) {
+    try (UpMachine cluster = UpMachine.up(data)) {
       cluster.client().createContainer("probe");
       for (int round = 0; round < ROUNDS; round++) {
         writeUntilKilled(cluster, round, 50 + random.nextInt(400), acknowledged, attempted);
@@ -47,7 +48,7 @@ class AcknowledgedWritesProbeIT {
   }
 
   private static void writeUntilKilled(
-      LocalCluster cluster,
+      UpMachine cluster,
       int round,
       int killAfter,
       Map<String, Integer> acknowledged,

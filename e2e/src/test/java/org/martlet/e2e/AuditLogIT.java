@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.regions.Region;
@@ -53,13 +54,13 @@ class AuditLogIT {
             "MARTLET_CLUSTER__AUDIT__SIGNING_KEY", "hush-signing",
             "MARTLET_CLUSTER__AUDIT__AUTHORIZATION", "Bearer hush");
     String temporary;
-    try (LocalCluster cluster = LocalCluster.up(data, variables)) {
+    try (UpMachine cluster = UpMachine.up(data, variables)) {
       manage(cluster);
       temporary = temporaryKey(cluster);
       lock(new Tenant(cluster.url(), "test"));
       isAway = false;
       Waiting.await("the entries that waited", () -> received.toString().contains("Bypass"));
-      assertThat(cluster.stop()).isZero();
+      cluster.stop();
     } finally {
       receiver.stop(0);
     }
@@ -130,7 +131,7 @@ class AuditLogIT {
     }
   }
 
-  private void manage(LocalCluster cluster) throws Exception {
+  private void manage(UpMachine cluster) throws Exception {
     try (HttpClient http = HttpClient.newHttpClient()) {
       HttpRequest logIn =
           HttpRequest.newBuilder(URI.create(cluster.url() + "/auth/v1.0"))
@@ -153,7 +154,7 @@ class AuditLogIT {
     }
   }
 
-  private String temporaryKey(LocalCluster cluster) {
+  private String temporaryKey(UpMachine cluster) {
     try (StsClient sts =
         StsClient.builder()
             .endpointOverride(URI.create(cluster.url()))

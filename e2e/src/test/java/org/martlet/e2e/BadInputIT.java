@@ -6,14 +6,12 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,30 +19,30 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every bad input gets the right code and a short clear body, and stores nothing.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class BadInputIT {
-  private LocalCluster cluster;
+  private Tenant tenant;
   private SwiftClient client;
 
   @BeforeAll
-  void start(@TempDir Path data) throws IOException {
-    cluster = LocalCluster.up(data);
-    client = cluster.client();
+  void start(Tenant given) throws IOException {
+    tenant = given;
+    client = tenant.client();
     client.createContainer("c");
     assertThat(client.put("/c/kept", bytes("0123456789")).statusCode()).isEqualTo(201);
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
   }
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
+  /// `AUTH_test` in the path stands for the tenant's account.
   private String head(String method, String path, String... headerLines) {
     StringBuilder request =
-        new StringBuilder(method).append(' ').append(path).append(" HTTP/1.1\r\n");
+        new StringBuilder(method)
+            .append(' ')
+            .append(path.replace("AUTH_test", "AUTH_" + tenant.account()))
+            .append(" HTTP/1.1\r\n");
     request.append("Host: test\r\nX-Auth-Token: ").append(client.token()).append("\r\n");
     for (String line : headerLines) {
       request.append(line).append("\r\n");
@@ -53,7 +51,7 @@ class BadInputIT {
   }
 
   private RawHttp.Answer raw(String method, String path, String... headerLines) throws IOException {
-    return RawHttp.exchange(cluster.url(), head(method, path, headerLines));
+    return RawHttp.exchange(tenant.url(), head(method, path, headerLines));
   }
 
   private void isClear(RawHttp.Answer answer) {
@@ -192,7 +190,7 @@ class BadInputIT {
   void aBodyShorterThanItsContentLengthStoresNothing(int sent) throws IOException {
     String request =
         head("PUT", "/v1/AUTH_test/c/short", "Content-Length: " + (sent + 1)) + "x".repeat(sent);
-    RawHttp.Answer answer = RawHttp.exchange(cluster.url(), request);
+    RawHttp.Answer answer = RawHttp.exchange(tenant.url(), request);
     assertThat(answer.status()).isIn(0, 499, 408, 400);
     assertThat(client.get("/c/short").statusCode()).isEqualTo(404);
     assertThat(client.list("c")).doesNotContain("short");
@@ -202,7 +200,7 @@ class BadInputIT {
   void anUnfinishedChunkedBodyStoresNothing() throws IOException {
     String request =
         head("PUT", "/v1/AUTH_test/c/unfinished", "Transfer-Encoding: chunked") + "5\r\nhello\r\n";
-    RawHttp.exchange(cluster.url(), request);
+    RawHttp.exchange(tenant.url(), request);
     assertThat(client.get("/c/unfinished").statusCode()).isEqualTo(404);
   }
 
@@ -210,7 +208,7 @@ class BadInputIT {
   void twoContentLengthsAreRefused() throws IOException {
     RawHttp.Answer answer =
         RawHttp.exchange(
-            cluster.url(),
+            tenant.url(),
             head("PUT", "/v1/AUTH_test/c/two", "Content-Length: 5", "Content-Length: 6") + "hello");
     assertThat(answer.status()).isEqualTo(400);
     assertThat(client.get("/c/two").statusCode()).isEqualTo(404);
@@ -218,10 +216,10 @@ class BadInputIT {
 
   @Test
   void chunkedAndContentLengthTogetherAreNeverTwoRequests() throws IOException {
-    String smuggled = "GET /v1/AUTH_test/c/kept HTTP/1.1\r\nHost: test\r\n\r\n";
+    String smuggled = "GET " + tenant.path() + "/c/kept HTTP/1.1\r\nHost: test\r\n\r\n";
     RawHttp.Answer answer =
         RawHttp.exchange(
-            cluster.url(),
+            tenant.url(),
             head("PUT", "/v1/AUTH_test/c/both", "Content-Length: 4", "Transfer-Encoding: chunked")
                 + "0\r\n\r\n"
                 + smuggled);
@@ -246,8 +244,10 @@ class BadInputIT {
   void aWrongKeyGetsNoToken() throws IOException {
     RawHttp.Answer answer =
         RawHttp.exchange(
-            cluster.url(),
-            "GET /auth/v1.0 HTTP/1.1\r\nHost: t\r\nX-Auth-User: test:tester\r\nX-Auth-Key: guess\r\n\r\n");
+            tenant.url(),
+            "GET /auth/v1.0 HTTP/1.1\r\nHost: t\r\nX-Auth-User: "
+                + tenant.owner()
+                + "\r\nX-Auth-Key: guess\r\n\r\n");
     assertThat(answer.status()).isEqualTo(401);
     assertThat(answer.head())
         .containsIgnoringCase("Www-Authenticate")
@@ -259,19 +259,23 @@ class BadInputIT {
   void aBadTokenIsRefused(String token) throws IOException {
     RawHttp.Answer answer =
         RawHttp.exchange(
-            cluster.url(),
-            "GET /v1/AUTH_test/c/kept HTTP/1.1\r\nHost: t\r\nX-Auth-Token: " + token + "\r\n\r\n");
+            tenant.url(),
+            "GET "
+                + tenant.path()
+                + "/c/kept HTTP/1.1\r\nHost: t\r\nX-Auth-Token: "
+                + token
+                + "\r\n\r\n");
     assertThat(answer.status()).isEqualTo(401);
     isClear(answer);
   }
 
   @Test
-  void anotherUsersAccountIsForbidden() throws IOException {
-    SwiftClient other = SwiftClient.login(cluster.url(), "test2:tester2", "testing2");
+  void anotherUsersAccountIsForbidden(Tenant stranger) throws IOException {
+    SwiftClient other = stranger.client();
     assertThat(other.at(client.storageUrl()).get("/c/kept").statusCode()).isEqualTo(403);
     assertThat(other.at(client.storageUrl()).put("/c/theirs", bytes("x")).statusCode())
         .isEqualTo(403);
-    SwiftClient noRole = SwiftClient.login(cluster.url(), "test:tester3", "testing3");
+    SwiftClient noRole = SwiftClient.login(tenant.url(), tenant.guest(), Tenant.KEY);
     assertThat(noRole.get("/c/kept").statusCode()).isEqualTo(403);
     assertThat(client.get("/c/theirs").statusCode()).isEqualTo(404);
   }
@@ -295,7 +299,7 @@ class BadInputIT {
         new String[] {
           "\r\n\r\n\r\n", "GET\r\n\r\n", "\0\1\2\3\r\n\r\n", "GET / HTTP/9.9\r\n\r\n"
         }) {
-      RawHttp.Answer answer = RawHttp.exchange(cluster.url(), garbage);
+      RawHttp.Answer answer = RawHttp.exchange(tenant.url(), garbage);
       assertThat(answer.status()).isIn(0, 400, 505);
     }
     assertThat(client.get("/c/kept").statusCode()).isEqualTo(200);

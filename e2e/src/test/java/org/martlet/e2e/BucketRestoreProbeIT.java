@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.status.JobsCommand;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.storageservice.container.FewAtOnce;
 import picocli.CommandLine;
 import software.amazon.awssdk.core.retry.RetryMode;
@@ -39,16 +40,16 @@ class BucketRestoreProbeIT {
 
   @TempDir private Path data;
 
-  private static RestoredBucket bucket(LocalCluster cluster, String url, String name)
+  private static RestoredBucket bucket(UpMachine cluster, String url, String name)
       throws IOException {
     return RestoredBucket.create(
-        "--cluster=" + cluster.data().resolve("etc/cluster.toml"), new Tenant(url, "test"), name);
+        "--cluster=" + cluster.home().resolve("etc/cluster.toml"), new Tenant(url, "test"), name);
   }
 
   @Test
   void anotherProxyGoesOnAfterAKill() throws Exception {
     int port = FreePorts.find(1).getFirst();
-    try (LocalCluster cluster = LocalCluster.up(data);
+    try (UpMachine cluster = UpMachine.up(data);
         MartletProcess proxy = cluster.startProxy(port)) {
       RestoredBucket here = bucket(cluster, cluster.url(), "many");
       RestoredBucket there = bucket(cluster, "http://127.0.0.1:" + port, "many");
@@ -101,7 +102,7 @@ class BucketRestoreProbeIT {
   @Test
   void lifecycleRulesLeaveARestoredBucketAloneUntilTheOwnerAgrees() throws Exception {
     assumeTrue(FakeClock.isPossible(), "faketime is not installed");
-    try (LocalCluster cluster = LocalCluster.up(data, FakeClock.environment("-5d"))) {
+    try (UpMachine cluster = UpMachine.up(data, FakeClock.environment("-5d"))) {
       RestoredBucket bucket = bucket(cluster, cluster.url(), "restored");
       bucket.put("a", "good");
       String good = Timestamp.parse(bucket.put("b", "good")).toInstant().toString();
@@ -116,8 +117,8 @@ class BucketRestoreProbeIT {
           () -> bucket.api(bucket.swift(), "GET", "restores/1", "").contains("done"));
     }
     FakeClock.forgetLastRun(data);
-    try (LocalCluster cluster =
-        LocalCluster.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"))) {
+    try (UpMachine cluster =
+        UpMachine.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"))) {
       RestoredBucket bucket = bucket(cluster, cluster.url(), "restored");
       RestoredBucket witness = bucket(cluster, cluster.url(), "witness");
       Instant beforeRule = Instant.now();
@@ -144,7 +145,7 @@ class BucketRestoreProbeIT {
             "1 s",
             "MARTLET_REPLICATOR__EXPIRER__GRACE",
             "0 s");
-    try (LocalCluster cluster = LocalCluster.up(data, quick)) {
+    try (UpMachine cluster = UpMachine.up(data, quick)) {
       RestoredBucket bucket = bucket(cluster, cluster.url(), "expired");
       bucket.put("a", "good");
       bucket.put("b", "good", "X-Delete-After", "9000");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.keymanager.KeyFile;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -60,7 +61,7 @@ class EncryptStoredIT {
   void clientsSeeNoChangeAndNoFileKeepsPlaintext() throws Exception {
     KeyFile.create(Files.createDirectory(data.resolve("etc")).resolve("test.keys"));
     Files.writeString(data.resolve("etc/proxy-server.toml"), CONFIG);
-    try (LocalCluster cluster = LocalCluster.up(data);
+    try (UpMachine cluster = UpMachine.up(data);
         S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       storeBySwift(cluster.client());
       String open = storeByS3(s3);

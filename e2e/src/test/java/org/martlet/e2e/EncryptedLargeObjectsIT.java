@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.EncryptedUpload.Mode;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.keymanager.KeyFile;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -75,7 +76,7 @@ class EncryptedLargeObjectsIT {
       """;
 
   private Path data;
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private S3Client s3;
   private SwiftClient swift;
   private String bucket;
@@ -91,7 +92,7 @@ class EncryptedLargeObjectsIT {
     }
     Files.writeString(data.resolve("etc/proxy-server.toml"), config);
     // The part remover must not take what the tests expect the command to find.
-    cluster = LocalCluster.up(data, Map.of("MARTLET_CLUSTER__ERASURE__GRACE", "1 h"));
+    cluster = UpMachine.up(data, Map.of("MARTLET_CLUSTER__ERASURE__GRACE", "1 h"));
   }
 
   private Path keyFile(String account) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.Md5;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -60,7 +61,7 @@ class EventsIT {
     return server;
   }
 
-  private static S3Client client(LocalCluster cluster) {
+  private static S3Client client(UpMachine cluster) {
     return S3Client.builder()
         .endpointOverride(URI.create(cluster.url()))
         .region(Region.US_EAST_1)
@@ -105,10 +106,10 @@ class EventsIT {
   void noEventIsLostWhileReceiverAndClusterAreDown(@TempDir Path directory) throws Exception {
     int port = FreePorts.find(1).getFirst();
     HttpServer receiver = receiver(port);
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("data"))) {
+    try (UpMachine cluster = UpMachine.up(directory.resolve("data"))) {
       cluster.stop();
       Files.writeString(
-          cluster.data().resolve("etc/cluster.toml"),
+          cluster.home().resolve("etc/cluster.toml"),
           """
 
           [[event_receiver]]
@@ -158,8 +159,7 @@ class EventsIT {
     }
   }
 
-  private void encryptedObjectsHaveTrueEtagsThatNoDeviceSees(LocalCluster cluster)
-      throws Exception {
+  private void encryptedObjectsHaveTrueEtagsThatNoDeviceSees(UpMachine cluster) throws Exception {
     String md5 = Md5.hex("secret".getBytes(UTF_8));
     cluster.client().post("/photos", "X-Versions-Enabled", "true");
     try (S3Client s3 = client(cluster)) {
@@ -187,7 +187,7 @@ class EventsIT {
                           text.contains(kind) && text.contains("\"size\":6,\"eTag\":\"" + md5)));
     }
     cluster.kill();
-    try (Stream<Path> files = Files.walk(cluster.data())) {
+    try (Stream<Path> files = Files.walk(cluster.home())) {
       assertThat(files.filter(file -> file.toString().endsWith(".vol")))
           .isNotEmpty()
           .allSatisfy(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Maps;
-import com.google.common.io.Closer;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -22,13 +21,14 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.Machine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -45,38 +45,29 @@ import tools.jackson.databind.json.JsonMapper;
 /// once.
 @Tag("iam")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class IamClientsIT {
   private static final Path CLIENTS =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients");
   private static final String FULL_ACCESS = "arn:aws:iam::aws:policy/AmazonS3FullAccess";
 
-  private final Closer closer = Closer.create();
   private Path work;
-  private LocalCluster cluster;
+  private Tenant tenant;
   private String other;
   private AwsCredentials admin;
 
   @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
+  void start(@TempDir Path directory, Tenant given, Machine second) throws IOException {
     work = directory;
-    cluster = LocalCluster.up(work.resolve("data"));
-    closer.register(cluster::close);
-    int port = FreePorts.find(1).getFirst();
-    MartletProcess second = cluster.startProxy(port);
-    closer.register(second::close);
-    other = "http://127.0.0.1:" + port;
+    tenant = given;
+    other = second.url();
     byte[] made =
-        cluster
+        tenant
             .client()
-            .at(cluster.url())
+            .at(tenant.url())
             .send("POST", "/api/v1/keys", BodyPublishers.ofString("{\"admin\": true}"))
             .body();
     admin = key(JsonMapper.shared().readTree(made), "access_key_id", "secret_access_key");
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    closer.close();
   }
 
   /// Each command starts the provider several times, and that takes a busy machine a minute.
@@ -126,20 +117,24 @@ class IamClientsIT {
     mc("policy attach m readonly --user ann");
     mc("group add m staff ann");
     assertThat(martlet("policies list --json").lines())
-        .anyMatch(line -> line.contains("readonly") && line.contains("test:ann"));
+        .anyMatch(line -> line.contains("readonly") && line.contains(login("ann")));
     assertThat(aws("get-group --group-name staff").findValuesAsString("UserName"))
         .containsExactly("ann");
 
-    martlet("users create test:bob");
+    martlet("users create " + login("bob"));
     aws("add-user-to-group --group-name staff --user-name bob");
     aws("attach-user-policy --user-name bob --policy-arn " + FULL_ACCESS);
     assertThat(mc("user info m bob")).contains("staff", "readwrite");
 
     mc("user add m carol a-password");
-    martlet("policies attach readwrite --user test:carol");
+    martlet("policies attach readwrite --user " + login("carol"));
     assertThat(aws("list-attached-user-policies --user-name carol").findValuesAsString("PolicyArn"))
         .containsExactly(FULL_ACCESS);
     remove("ann", "bob", "carol");
+  }
+
+  private String login(String user) {
+    return tenant.account() + ":" + user;
   }
 
   /// OpenTofu's exclusive attachment would detach the policy from them.
@@ -149,7 +144,7 @@ class IamClientsIT {
 
   @Test
   void disablingStopsEveryCredentialAtTheOtherProxy() throws Exception {
-    cluster.client().createContainer("seam");
+    tenant.client().createContainer("seam");
     mc("user add m dora a-password");
     aws("attach-user-policy --user-name dora --policy-arn " + FULL_ACCESS);
     AwsCredentials key =
@@ -158,7 +153,7 @@ class IamClientsIT {
     AwsCredentials temporary = temporary(key);
     URI url = presigned(key);
     SwiftClient token =
-        SwiftClient.login(cluster.url(), "test:dora", "a-password").at(other + "/v1/AUTH_test");
+        SwiftClient.login(tenant.url(), login("dora"), "a-password").at(other + tenant.path());
     try (HttpClient http = HttpClient.newHttpClient()) {
       Callable<Set<String>> working =
           () ->
@@ -180,7 +175,7 @@ class IamClientsIT {
       assertThat(working.call()).hasSize(5);
       mc("user disable m dora");
       assertThat(working.call()).isEmpty();
-      martlet("users enable test:dora");
+      martlet("users enable " + login("dora"));
       assertThat(working.call()).hasSize(5);
       aws(
           "update-access-key --user-name dora --status Inactive --access-key-id "
@@ -193,7 +188,7 @@ class IamClientsIT {
   private AwsCredentials temporary(AwsCredentials key) {
     try (StsClient sts =
         StsClient.builder()
-            .endpointOverride(URI.create(cluster.url()))
+            .endpointOverride(URI.create(tenant.url()))
             .region(Region.US_EAST_1)
             .credentialsProvider(() -> key)
             .build()) {
@@ -237,7 +232,10 @@ class IamClientsIT {
 
   private boolean may(AwsCredentials key, Consumer<S3Client> call) {
     try (S3Client s3 =
-        new Tenant(other, "test").s3Builder("-", "-").credentialsProvider(() -> key).build()) {
+        new Tenant(other, tenant.account())
+            .s3Builder("-", "-")
+            .credentialsProvider(() -> key)
+            .build()) {
       call.accept(s3);
       return true;
     } catch (S3Exception refused) {
@@ -257,7 +255,7 @@ class IamClientsIT {
   }
 
   private JsonNode aws(String arguments) {
-    return json(run("aws", "--endpoint-url " + cluster.url() + " --output json iam " + arguments));
+    return json(run("aws", "--endpoint-url " + tenant.url() + " --output json iam " + arguments));
   }
 
   private String tofu(String arguments) {
@@ -269,9 +267,9 @@ class IamClientsIT {
         new ArrayList<>(
             List.of(
                 "env",
-                "ST_AUTH=" + cluster.url() + "/auth/v1.0",
-                "ST_USER=test:tester",
-                "ST_KEY=testing",
+                "ST_AUTH=" + tenant.url() + "/auth/v1.0",
+                "ST_USER=" + tenant.owner(),
+                "ST_KEY=" + Tenant.KEY,
                 MartletProcess.home().resolve("martlet").toString()));
     command.addAll(List.of(arguments.split(" ")));
     return succeeded(MartletProcess.run(command, work));
@@ -288,16 +286,16 @@ class IamClientsIT {
                 "AWS_ACCESS_KEY_ID=" + admin.accessKeyId(),
                 "AWS_SECRET_ACCESS_KEY=" + admin.secretAccessKey(),
                 "AWS_DEFAULT_REGION=us-east-1",
-                "AWS_ENDPOINT_URL=" + cluster.url(),
+                "AWS_ENDPOINT_URL=" + tenant.url(),
                 "AWS_EC2_METADATA_DISABLED=true",
                 "MC_HOST_m="
-                    + cluster
+                    + tenant
                         .url()
                         .replace(
                             "//", "//" + admin.accessKeyId() + ":" + admin.secretAccessKey() + "@"),
                 "GOGC=400",
                 "TF_CLI_ARGS=-no-color",
-                "TF_VAR_url=" + cluster.url(),
+                "TF_VAR_url=" + tenant.url(),
                 program));
     command.addAll(List.of(arguments.split(" ")));
     return succeeded(MartletProcess.run(command, work));

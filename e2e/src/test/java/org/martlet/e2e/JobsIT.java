@@ -21,6 +21,7 @@ import org.martlet.cli.status.ReplicationCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.jobs.JobsPage;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.keymanager.KeyFile;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
@@ -45,7 +46,7 @@ class JobsIT {
       """;
 
   private Path data;
-  private LocalCluster cluster;
+  private UpMachine cluster;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
@@ -53,7 +54,7 @@ class JobsIT {
     KeyFile.create(Files.createDirectory(data.resolve("etc")).resolve("test.keys"));
     Files.writeString(data.resolve("etc/proxy-server.toml"), CONFIG);
     cluster =
-        LocalCluster.up(
+        UpMachine.up(
             data, Map.of("MARTLET_CLUSTER__AUDIT__DIRECTORY", data.resolve("audit").toString()));
   }
 

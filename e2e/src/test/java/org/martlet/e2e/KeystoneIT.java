@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.identity.keystone.KeystoneContract;
 import org.martlet.identity.keystone.RealKeystone;
 import org.martlet.identity.keystone.TestKeystone;
@@ -39,7 +40,7 @@ import software.amazon.awssdk.services.sts.model.Credentials;
 @Tag("identity")
 class KeystoneIT extends KeystoneContract<RealKeystone> {
   private Path work;
-  private LocalCluster cluster;
+  private UpMachine cluster;
 
   @Override
   protected RealKeystone start(Path files) throws IOException {
@@ -64,7 +65,7 @@ class KeystoneIT extends KeystoneContract<RealKeystone> {
             "TOKEN_CACHE_TIME",
             "0 s")
         .forEach((key, value) -> variables.put("MARTLET_PROXY_SERVER__KEYSTONE__" + key, value));
-    cluster = LocalCluster.up(work.resolve("data"), variables);
+    cluster = UpMachine.up(work.resolve("data"), variables);
     server.announce(cluster.url());
     Files.writeString(work.resolve("note"), "a note ".repeat(100));
   }
@@ -73,7 +74,7 @@ class KeystoneIT extends KeystoneContract<RealKeystone> {
   void stopMartlet() {
     if (cluster != null) {
       cluster.close();
-      assertThat(cluster.process().output()).doesNotContain(TestKeystone.PASSWORD);
+      assertThat(cluster.server().output()).doesNotContain(TestKeystone.PASSWORD);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 
 /// How real processes stop, read their files again, and what is in their logs.
 @Tag("features")
@@ -32,7 +33,7 @@ class LifecycleIT {
   void anUploadUnderWayIsFinishedAfterIdleConnectionsAreClosed() throws Exception {
     // The rest of the upload comes within that time, whatever else the machine does.
     Map<String, String> patient = Map.of("MARTLET_PROXY_SERVER__LISTEN__DRAIN_TIMEOUT", "1 min");
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("data"), patient)) {
+    try (UpMachine cluster = UpMachine.up(directory.resolve("data"), patient)) {
       String ready = "GET /ready HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
       assertThat(RawHttp.exchange(cluster.url(), ready).body()).isEqualTo("ready\n");
       SwiftClient client = cluster.client();
@@ -49,20 +50,20 @@ class LifecycleIT {
         send(upload, "x".repeat(50_000));
         send(idle, "GET /healthcheck HTTP/1.1\r\nHost: a\r\n\r\n");
         assertThat(readHead(idle)).startsWith("HTTP/1.1 200 ");
-        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(cluster::stop);
+        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(cluster.server()::stop);
         awaitRefused(url);
         assertThat(idle.getInputStream().readAllBytes()).asString().isEqualTo("OK");
         send(upload, "x".repeat(50_000));
         assertThat(readHead(upload)).startsWith("HTTP/1.1 201 ").contains("Connection: close");
-        assertThat(exit.get()).as(cluster.process().output()).isZero();
+        assertThat(exit.get()).as(cluster.server().output()).isZero();
       }
     }
   }
 
   @Test
   void theLogHasAllLinesOfARequestUnderOneIdAndNoSecrets() throws Exception {
-    try (LocalCluster cluster =
-        LocalCluster.up(
+    try (UpMachine cluster =
+        UpMachine.up(
             directory.resolve("logged"), Map.of("MARTLET_CLUSTER__LOG__STORAGE_ACCESS", "true"))) {
       SwiftClient client = cluster.client();
       client.put("/c", new byte[0]);
@@ -74,8 +75,8 @@ class LifecycleIT {
       }
       String id = ids.getFirst();
       client.get("/c/0?temp_url_sig=0123456789abcdef0123456789abcdef");
-      assertThat(cluster.stop()).isZero();
-      List<String> log = Files.readAllLines(cluster.data().resolve("logs/martlet.log"));
+      cluster.stop();
+      List<String> log = Files.readAllLines(cluster.home().resolve("logs/martlet.log"));
       assertThat(lines(log, "martlet.proxy.access", id)).hasSize(1);
       assertThat(lines(log, "martlet.object.access", id))
           .as("one for each replica, more where another device stands in")
@@ -100,8 +101,8 @@ class LifecycleIT {
     assumeFalse(
         MartletProcess.isHangUpIgnored(), "SIGHUP is ignored here, as under nohup, and stays so");
     Path etc = directory.resolve("reread/etc");
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("reread"))) {
-      assertThat(cluster.stop()).isZero();
+    try (UpMachine cluster = UpMachine.up(directory.resolve("reread"))) {
+      cluster.stop();
     }
     int port = FreePorts.find(1).getFirst();
     Path file = etc.resolve("proxy-server.toml");
@@ -157,8 +158,8 @@ class LifecycleIT {
   }
 
   /// A secret of the cluster, as its file has it.
-  private static String setting(LocalCluster cluster, String key) throws IOException {
-    Path file = cluster.data().resolve("etc/cluster.toml");
+  private static String setting(UpMachine cluster, String key) throws IOException {
+    Path file = cluster.home().resolve("etc/cluster.toml");
     return Files.readAllLines(file).stream()
         .filter(line -> line.startsWith(key + " = "))
         .map(line -> line.substring(line.indexOf('"') + 1, line.lastIndexOf('"')))

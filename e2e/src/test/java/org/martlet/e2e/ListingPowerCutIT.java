@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 
 /// The only disk of a server loses its power right after some PUTs, whose rows are not synced yet.
 @Tag("engine")
@@ -21,9 +22,8 @@ class ListingPowerCutIT {
     Ext4Image.missing().ifPresent(why -> Assumptions.abort("not run: " + why));
     try (Ext4Image image =
             Ext4Image.create(work.resolve("disk.img"), work.resolve("disk"), 1L << 30, "defaults");
-        LocalCluster cluster =
-            LocalCluster.up(
-                image.mountPoint().resolve("up"), "--devices", "1", "--replicas", "1")) {
+        UpMachine cluster =
+            UpMachine.up(image.mountPoint().resolve("up"), "--devices", "1", "--replicas", "1")) {
       cluster.client().createContainer("c");
       // The files that up has made are not what is tried here.
       MartletProcess.run(List.of("sync", "--file-system", image.mountPoint().toString()), work);
@@ -40,7 +40,7 @@ class ListingPowerCutIT {
 
       assertThat(cluster.client().list("c")).containsExactlyInAnyOrderElementsOf(stored);
       cluster.stop();
-      assertThat(Files.readString(cluster.data().resolve("logs/martlet.log")))
+      assertThat(Files.readString(cluster.home().resolve("logs/martlet.log")))
           .contains("listings take their last rows from the objects' log")
           .doesNotContain("may lack their last rows");
     }

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 
 /// One of four devices is deleted while the cluster is down.
 @Tag("repair")
@@ -25,14 +26,14 @@ class LostDeviceProbeIT {
 
   @Test
   void everythingStaysReadableAndWritableWithoutOneDevice() throws IOException {
-    try (LocalCluster cluster = LocalCluster.up(data)) {
+    try (UpMachine cluster = UpMachine.up(data)) {
       SwiftClient before = cluster.client();
       before.createContainer("kept");
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(before.put("/kept/o" + i, content(i)).statusCode()).isEqualTo(201);
       }
       assertThat(before.list("kept")).containsExactlyInAnyOrderElementsOf(names("o"));
-      assertThat(cluster.stop()).isZero();
+      cluster.stop();
       deleteTree(data.resolve("devices").resolve("d2"));
       cluster.start();
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.e2e.machine.UpMachine;
 
 /// A machine of 128 processors, as far as the JVM can tell, at work for hundreds of clients: each
 /// event loop has buffers of its own, and all share what direct memory there is.
@@ -40,7 +41,7 @@ class ManyProcessorsIT {
   void everyRequestIsServedOrRefusedAndTheProcessLives(String limit) throws Exception {
     Map<String, String> environment =
         Map.of("MARTLET_JVM_OPTS", "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=128 " + limit);
-    try (LocalCluster cluster = LocalCluster.up(work.resolve("data"), environment)) {
+    try (UpMachine cluster = UpMachine.up(work.resolve("data"), environment)) {
       SwiftClient client = cluster.client();
       client.createContainer("c");
       for (int size : SIZES) {
@@ -51,14 +52,14 @@ class ManyProcessorsIT {
 
       assertThat(statuses).allMatch(status -> status / 100 == 2 || status == 503);
       if (limit.isEmpty()) {
-        assertThat(cluster.data().resolve("logs/martlet.log"))
+        assertThat(cluster.home().resolve("logs/martlet.log"))
             .content()
             .doesNotContain("no direct memory is left");
       }
       for (int size : SIZES) {
         Listings.await(() -> lengthAndStatus(client, size), List.of(size, 201));
       }
-      assertThat(cluster.stop()).as(cluster.process().output()).isZero();
+      cluster.stop();
     }
   }
 

@@ -1,6 +1,5 @@
 package org.martlet.e2e;
 
-import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +11,16 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.martlet.e2e.machine.Cluster;
+import org.martlet.e2e.machine.RoleMachine;
 
 /// A proxy and storage nodes as processes of their own, started from the samples in `etc/` as an
 /// operator would: rings, files edited, one command each.
 ///
 /// Node n has the address 127.0.0.n, so that the rings see servers apart; they have the address or
 /// a name, which each process looks up in the file `hosts` of its directory.
-final class NodeCluster implements AutoCloseable {
+final class NodeCluster extends Cluster<RoleMachine> {
   private static final String ERASURE = "erasure = \"2+1\"";
-  private static final Pattern READY = Pattern.compile("ready");
   private static final Pattern SECRETS_READ =
       Pattern.compile("cluster.toml was read again: .*secret");
 
@@ -34,9 +34,7 @@ final class NodeCluster implements AutoCloseable {
   private final int proxyPort;
   private final int metricsPort;
   private final int consolePort;
-  private final Map<String, MartletProcess> running = new LinkedHashMap<>();
-
-  private final Map<String, String[]> commands = new HashMap<>();
+  private final Map<String, RoleMachine> byName = new HashMap<>();
 
   /// The checkout whose samples are copied, and whose processes are started.
   private Path release = MartletProcess.home();
@@ -146,11 +144,14 @@ final class NodeCluster implements AutoCloseable {
         IntStream.rangeClosed(1, nodes)
             .mapToObj(n -> cluster.directory("node" + n).resolve("devices/d1"))
             .toList());
-    for (int n = 1; n <= nodes; n++) {
-      cluster.startNode(n);
+    // Node 1 runs its services as two processes, the others as one.
+    cluster.start("node1", RoleMachine.OBJECTS);
+    cluster.start("node1-listings", RoleMachine.LISTINGS);
+    for (int n = 2; n <= nodes; n++) {
+      cluster.start("node" + n, RoleMachine.NODE);
     }
-    cluster.startProxy();
-    cluster.running.values().forEach(process -> process.await(READY));
+    cluster.start("proxy", RoleMachine.PROXY);
+    cluster.machines().forEach(RoleMachine::awaitReady);
     return cluster;
   }
 
@@ -251,38 +252,15 @@ final class NodeCluster implements AutoCloseable {
             """);
   }
 
-  /// Node 1 runs its services as two processes, the others as one.
-  private void startNode(int n) {
-    Path directory = directory("node" + n);
-    if (n == 1) {
-      start("node1", "object-server", directory.resolve("object-server.toml").toString());
-      start(
-          "node1-listings",
-          "container-server",
-          directory.resolve("container-server.toml").toString());
-    } else {
-      start("node" + n, "node", directory.toString());
-    }
-  }
-
-  private void startProxy() {
-    start("proxy", "proxy-server", directory("proxy").resolve("proxy-server.toml").toString());
-  }
-
-  private void start(String name, String... command) {
-    Path hosts = directory(name.replace("-listings", "")).resolve("hosts");
-    Map<String, String> variables = new HashMap<>(MartletProcess.UNHURRIED);
-    variables.putAll(MartletProcess.NO_RESERVE);
-    variables.putAll(environment);
+  private void start(String name, String role) {
+    RoleMachine machine = new RoleMachine(role, directory(name.replace("-listings", "")), release);
+    environment.forEach(machine::set);
     if (named) {
-      variables.put(
-          "MARTLET_JVM_OPTS", MartletProcess.QUICK_START + " -Djdk.net.hosts.file=" + hosts);
+      String hosts = " -Djdk.net.hosts.file=" + machine.root().resolve("hosts");
+      machine.set("MARTLET_JVM_OPTS", MartletProcess.QUICK_START + hosts);
     }
-    commands.put(name, command);
-    running.put(
-        name,
-        MartletProcess.start(
-            variables, Lists.asList(release.resolve("martlet").toString(), command)));
+    byName.put(name, add(machine));
+    machine.launch(Map.of());
   }
 
   /// What commands about the cluster are given.
@@ -300,43 +278,39 @@ final class NodeCluster implements AutoCloseable {
         Files.readString(file).replaceAll("(?m)^(secret|other_secret|digest_key) = .*\\n", "");
     Files.writeString(file, others.replace("[cluster]\n", "[cluster]\n" + lines + "\n"));
     List<MartletProcess> processes =
-        running.entrySet().stream()
-            .filter(process -> process.getKey().replace("-listings", "").equals(machine))
-            .map(Map.Entry::getValue)
+        machines().stream()
+            .filter(one -> one.root().equals(directory(machine)))
+            .map(RoleMachine::server)
             .toList();
     processes.forEach(MartletProcess::reload);
     processes.forEach(process -> process.await(SECRETS_READ, change));
   }
 
   void kill(String name) {
-    running.get(name).kill();
+    byName.get(name).kill();
   }
 
-  /// Starts a killed node (other than the first) again and waits until it serves.
-  void restart(int n) {
-    startNode(n);
-    running.get("node" + n).await(READY);
-  }
-
-  /// Kills a process, and starts it from another checkout.
+  /// Kills a process, and starts it from a checkout.
   MartletProcess launchFrom(Path other, String name) {
-    kill(name);
-    release = other;
-    start(name, commands.get(name));
-    return process(name);
+    RoleMachine machine = byName.get(name);
+    machine.kill();
+    machine.install(other);
+    machine.launch(Map.of());
+    return machine.server();
   }
 
   /// The same, and waits until they serve.
   void restartFrom(Path other, String... names) {
-    Stream.of(names).map(name -> launchFrom(other, name)).toList().forEach(one -> one.await(READY));
+    Stream.of(names).forEach(name -> launchFrom(other, name));
+    Stream.of(names).map(byName::get).forEach(RoleMachine::awaitReady);
   }
 
   MartletProcess process(String name) {
-    return running.get(name);
+    return byName.get(name).server();
   }
 
   List<MartletProcess> processes() {
-    return List.copyOf(running.values());
+    return machines().stream().map(RoleMachine::server).toList();
   }
 
   String url() {
@@ -358,10 +332,5 @@ final class NodeCluster implements AutoCloseable {
 
   SwiftClient client() {
     return SwiftClient.login(url(), "test:tester", "testing");
-  }
-
-  @Override
-  public void close() {
-    running.values().forEach(MartletProcess::close);
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
@@ -44,7 +45,7 @@ class PartEndsIT {
   @Test
   void lifecycleRulesExpiryAndTheEndOfAnAccountFreeParts(@TempDir Path data) throws IOException {
     assumeTrue(FakeClock.isPossible(), "needs faketime");
-    try (LocalCluster today = LocalCluster.up(data);
+    try (UpMachine today = UpMachine.up(data);
         S3Client s3 =
             new Tenant(today.url(), "test").s3Builder("test:tester", Tenant.KEY).build()) {
       List.of("plain", "versions").forEach(name -> s3.createBucket(to -> to.bucket(name)));
@@ -74,7 +75,7 @@ class PartEndsIT {
     FakeClock.forgetLastRun(data);
     Map<String, String> later = new HashMap<>(FakeClock.environment("+3d"));
     later.putAll(QUICK);
-    try (LocalCluster then = LocalCluster.up(data, later)) {
+    try (UpMachine then = UpMachine.up(data, later)) {
       awaitParts(data, Set.of(5L, 6L, 7L));
       assertThat(then.client().get("/versions/o").body()).hasSize(5 * UNIT);
       SwiftClient admin = SwiftClient.login(then.url(), "admin:admin", "admin");

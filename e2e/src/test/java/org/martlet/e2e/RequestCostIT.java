@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.ProcessCosts.Cost;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.SdkResponse;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -75,10 +76,10 @@ class RequestCostIT {
 
   @Test
   void smallRequestsToOneProcessStayWithinTheirBudgets() throws Exception {
-    try (LocalCluster cluster = LocalCluster.up(work, QUIET)) {
+    try (UpMachine cluster = UpMachine.up(work, QUIET)) {
       check(
           cluster.url(),
-          List.of(cluster.process()),
+          List.of(cluster.server()),
           List.of(
               new Budget("PUT", 270, 11, 18),
               new Budget("GET", 68, 5, 9),

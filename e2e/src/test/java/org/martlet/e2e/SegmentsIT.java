@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,7 +31,7 @@ class SegmentsIT {
   @Test
   void aSegmentIsLeftOverWhenNeitherTheObjectNorACopyNorAVersionRefersToIt() throws Exception {
     Map<String, String> encrypted = Map.of("MARTLET_PROXY_SERVER__ENCRYPTION__OBJECTS", "all");
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("data"), encrypted)) {
+    try (UpMachine cluster = UpMachine.up(directory.resolve("data"), encrypted)) {
       SwiftClient client = cluster.client();
       for (String container : List.of("parts", "films", "copies")) {
         client.createContainer(container);
@@ -72,7 +73,7 @@ class SegmentsIT {
             "0 s",
             "MARTLET_REPLICATOR__SEGMENT_REMOVER__UNREFERENCED_FOR",
             "0 s");
-    try (LocalCluster cluster = LocalCluster.up(directory.resolve("often"), often)) {
+    try (UpMachine cluster = UpMachine.up(directory.resolve("often"), often)) {
       SwiftClient client = cluster.client();
       for (String container : List.of("parts", "films", "others")) {
         client.createContainer(container);
@@ -119,15 +120,15 @@ class SegmentsIT {
     assertThat(response.statusCode()).as(response.uri().toString()).isEqualTo(status);
   }
 
-  private static List<String> segments(LocalCluster cluster, String... options) {
+  private static List<String> segments(UpMachine cluster, String... options) {
     return segmentsOf(cluster, "/AUTH_test/parts", options);
   }
 
   /// The names that the command tells of.
-  static List<String> segmentsOf(LocalCluster cluster, String container, String... options) {
+  static List<String> segmentsOf(UpMachine cluster, String container, String... options) {
     List<String> command =
         new ArrayList<>(List.of("segments", "--json", "--older-than", "0 s", "--timeout", "60"));
-    command.addAll(List.of("--cluster", cluster.data().resolve("etc/cluster.toml").toString()));
+    command.addAll(List.of("--cluster", cluster.home().resolve("etc/cluster.toml").toString()));
     command.addAll(List.of(options));
     command.add(container);
     try (MartletProcess process = MartletProcess.start(command.toArray(String[]::new))) {

@@ -62,7 +62,7 @@ class SeparateProcessesProbeIT {
           .contains("127.0.0.3", "it does not answer");
       assertThat(ill.output()).contains("Every object has two replicas or more online.");
 
-      cluster.restart(3);
+      cluster.restartFrom(MartletProcess.home(), "node3");
       for (int i = 0; i < OBJECTS; i++) {
         assertThat(client.get("/c/during" + i).body()).as("during%d", i).isEqualTo(small(-i));
       }

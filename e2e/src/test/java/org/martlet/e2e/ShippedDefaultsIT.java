@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -17,7 +18,7 @@ class ShippedDefaultsIT {
   void whatOneApiStoresTheOtherReadsAndLists(@TempDir Path data) throws IOException {
     byte[] large = new byte[3_000_000];
     new Random(1).nextBytes(large);
-    try (LocalCluster cluster = LocalCluster.upAsShipped(data);
+    try (UpMachine cluster = UpMachine.upAsShipped(data);
         S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       s3.createBucket(request -> request.bucket("photos"));
       s3.putObject(request -> request.bucket("photos").key("large"), RequestBody.fromBytes(large));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,12 +33,12 @@ class StatusIT {
   private static final int LOOKS = 30;
 
   private Path data;
-  private LocalCluster cluster;
+  private UpMachine cluster;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     data = directory.resolve("data");
-    cluster = LocalCluster.up(data);
+    cluster = UpMachine.up(data);
     SwiftClient client = cluster.client();
     client.createContainer("c");
     byte[] large = new byte[700_000];

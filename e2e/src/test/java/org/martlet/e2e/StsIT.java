@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.identity.keystone.FakeKeystone;
 import org.martlet.identity.keystone.TestKeystone;
 import org.martlet.identity.ldap.FakeDirectory;
@@ -122,7 +123,7 @@ class StsIT {
     closer.register(keystone::close);
     ServerSocket silent =
         closer.register(new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1")));
-    LocalCluster first = LocalCluster.up(work.resolve("data"));
+    UpMachine first = UpMachine.up(work.resolve("data"));
     closer.register(first::close);
     Path file = work.resolve("data/etc/proxy-server.toml");
     Files.writeString(
@@ -138,7 +139,7 @@ class StsIT {
     MartletProcess second = MartletProcess.start(variables, "proxy-server", file.toString());
     closer.register(second::close);
     second.await(Pattern.compile("ServerCommand ready"));
-    processes.addAll(List.of(first.process(), second));
+    processes.addAll(List.of(first.server(), second));
     one = first.url();
     other = "http://127.0.0.1:" + port;
     first.client().createContainer("lake");

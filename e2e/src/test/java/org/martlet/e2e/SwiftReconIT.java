@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 
 /// Swift's own `swift-recon`, of Debian's package `swift`, on a running cluster and its ring files.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,18 +30,18 @@ class SwiftReconIT {
   private static final Path CONF = Path.of("/etc/swift/swift.conf");
 
   private Path swiftDirectory;
-  private LocalCluster cluster;
+  private UpMachine cluster;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     assumeTrue(
         Files.isExecutable(PROGRAM) && Files.isReadable(CONF),
         "swift-recon is not installed (Debian's package swift has it): this test is skipped");
-    cluster = LocalCluster.up(directory.resolve("data"));
+    cluster = UpMachine.up(directory.resolve("data"));
     swiftDirectory = Files.createDirectory(directory.resolve("swift"));
     Files.writeString(
         swiftDirectory.resolve("swift.conf"), "[swift-hash]\nswift_hash_path_suffix = any\n");
-    try (Stream<Path> rings = Files.list(cluster.data().resolve("rings"))) {
+    try (Stream<Path> rings = Files.list(cluster.home().resolve("rings"))) {
       for (Path ring : rings.filter(file -> file.toString().endsWith(".ring.gz")).toList()) {
         Files.copy(ring, swiftDirectory.resolve(ring.getFileName()));
       }

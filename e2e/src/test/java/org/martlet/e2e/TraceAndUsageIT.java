@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.UpMachine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,7 +33,7 @@ class TraceAndUsageIT {
   private static final String SECRET = "sesame";
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private MartletProcess second;
   private String other;
   private String away;
@@ -48,7 +49,7 @@ class TraceAndUsageIT {
     metrics = "http://127.0.0.1:" + ports.get(2) + "/metrics";
     String log = "MARTLET_PROXY_SERVER__CLIENT_API__ACCESS_LOG";
     cluster =
-        LocalCluster.up(
+        UpMachine.up(
             work,
             Map.of(
                 log,
@@ -94,7 +95,7 @@ class TraceAndUsageIT {
                 Stream.of(
                     "trace",
                     "--cluster",
-                    cluster.data().resolve("etc/cluster.toml").toString(),
+                    cluster.home().resolve("etc/cluster.toml").toString(),
                     "--server",
                     other),
                 Stream.of(more))

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -63,7 +64,7 @@ class TwoProxiesIT {
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     work = directory;
-    LocalCluster first = LocalCluster.up(work.resolve("data"));
+    UpMachine first = UpMachine.up(work.resolve("data"));
     processes.register(first::close);
     List<Integer> ports = FreePorts.find(2);
     int port = ports.getFirst();

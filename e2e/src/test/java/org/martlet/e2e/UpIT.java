@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketAlreadyExistsException;
 
@@ -29,11 +30,11 @@ class UpIT {
   @Tag("short")
   void printsWhatToPasteAndKeepsTheDataOverARestart() throws IOException {
     byte[] body = "hello".getBytes(StandardCharsets.UTF_8);
-    try (LocalCluster cluster = LocalCluster.up(work.resolve("data"))) {
-      assertThat(cluster.process().output())
+    try (UpMachine cluster = UpMachine.up(work.resolve("data"))) {
+      assertThat(cluster.server().output())
           .contains(
               "test:tester", "testing", "AUTH_test", "curl ", "swift ", "rclone ", cluster.url());
-      assertThat(cluster.process().output())
+      assertThat(cluster.server().output())
           .contains("mc alias set martlet " + cluster.url() + " test:tester2 testing2");
       SwiftClient client = cluster.client();
       client.createContainer("c");
@@ -45,7 +46,7 @@ class UpIT {
       }
       assertThat(client.put("/c/o", body, "X-Object-Meta-Colour", "blue").statusCode())
           .isEqualTo(201);
-      assertThat(cluster.stop()).as(cluster.process().output()).isZero();
+      cluster.stop();
       cluster.start();
       HttpResponse<byte[]> read = cluster.client().get("/c/o");
       assertThat(read.body()).isEqualTo(body);
@@ -64,7 +65,7 @@ class UpIT {
             "test:tester3 testing3", "AUTH_test",
             "test5:tester5 testing5", "AUTH_test5",
             "admin:admin admin", "AUTH_admin");
-    try (LocalCluster cluster = LocalCluster.up(work.resolve("data"))) {
+    try (UpMachine cluster = UpMachine.up(work.resolve("data"))) {
       accounts.forEach(
           (login, account) -> {
             String[] userAndKey = login.split(" ");
@@ -78,11 +79,11 @@ class UpIT {
   void unlikeOtherServersItStartsWithAStrayVariableAndStopsAtAHangUp() throws IOException {
     assumeFalse(MartletProcess.isHangUpIgnored(), "SIGHUP is ignored here, as under nohup");
     Path data = work.resolve("data");
-    try (LocalCluster cluster =
-        LocalCluster.up(data, Map.of("MARTLET_PROXI__S3__PORT", "1"), "--devices=1")) {
-      cluster.process().reload();
-      assertThat(cluster.process().exitCode()).isZero();
-      assertThat(cluster.process().output()).endsWith("Stopping.").doesNotContain("INFO");
+    try (UpMachine cluster =
+        UpMachine.up(data, Map.of("MARTLET_PROXI__S3__PORT", "1"), "--devices=1")) {
+      cluster.server().reload();
+      assertThat(cluster.server().exitCode()).isZero();
+      assertThat(cluster.server().output()).endsWith("Stopping.").doesNotContain("INFO");
       assertThat(data.resolve("logs/martlet.log")).content().contains("MARTLET_PROXI__S3__PORT");
     }
   }
@@ -139,7 +140,7 @@ class UpIT {
   @Test
   void aSecondUpOnTheSameDataIsOneClearLine() throws IOException {
     Path data = work.resolve("data");
-    try (LocalCluster first = LocalCluster.up(data);
+    try (UpMachine first = UpMachine.up(data);
         MartletProcess second =
             MartletProcess.start("up", "--data", data.toString(), "--port", "0")) {
       assertThat(second.exitCode()).isEqualTo(1);
@@ -152,7 +153,7 @@ class UpIT {
   @Test
   void dataOfAnotherVersionIsOneClearLine() throws IOException {
     Path data = work.resolve("data");
-    LocalCluster cluster = LocalCluster.up(data);
+    UpMachine cluster = UpMachine.up(data);
     cluster.stop();
     Path marker = data.resolve("martlet.json");
     Files.writeString(

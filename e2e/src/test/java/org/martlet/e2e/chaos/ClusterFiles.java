@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.martlet.common.device.DeviceIdentity;
@@ -14,6 +13,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.RingBuilding;
+import org.martlet.e2e.machine.RoleMachine;
 import org.martlet.keymanager.KeyFile;
 
 /// Everything that is written for a cluster before it starts, and its rings.
@@ -77,14 +77,19 @@ final class ClusterFiles {
     return root.resolve(name(member) + ".log");
   }
 
-  /// Starts a process of a member, and does not wait.
-  MartletProcess start(int member, Map<String, String> environment, String... arguments) {
-    Map<String, String> all = new HashMap<>(variables);
-    all.putAll(environment);
-    List<String> command = new ArrayList<>(network.prefix(member));
-    command.add(MartletProcess.home().resolve("martlet").toString());
-    command.addAll(List.of(arguments));
-    return MartletProcess.start(all, command, log(member));
+  /// A server of a member. It has only the settings of these files, and logs to a file.
+  RoleMachine server(int member, String role) {
+    return new RoleMachine(role, member(member), MartletProcess.home()) {
+      {
+        unset(variables());
+        variables.forEach(this::set);
+      }
+
+      @Override
+      protected MartletProcess spawn(Map<String, String> environment, List<String> command) {
+        return MartletProcess.start(environment, command, ClusterFiles.this.log(member));
+      }
+    };
   }
 
   private String name(int member) {

@@ -61,10 +61,9 @@ class ConsistencyProbeIT {
     variables.put("MARTLET_OBJECT_SERVER__OUTBOX__INTERVAL", "1 h");
     variables.put("MARTLET_OBJECT_SERVER__OUTBOX__RETRY_MAX", "1 h");
     variables.put("MARTLET_PROXY_SERVER__BACKEND__ERROR_SUPPRESSION_INTERVAL", "1 h");
-    cluster =
-        ProbeCluster.around(ChaosCluster.start(work, network, shape, variables), policies.size());
-    one = Gateway.at(1, cluster.cluster().proxy(1).url());
-    two = Gateway.at(2, cluster.cluster().proxy(2).url());
+    cluster = ProbeCluster.start(work, network, shape, variables);
+    one = Gateway.at(1, cluster.url(1));
+    two = Gateway.at(2, cluster.url(2));
     cluster.awaitVotes();
     network.stopReplication();
     writeOnAll();
@@ -331,8 +330,8 @@ class ConsistencyProbeIT {
 
   /// The kinds of work without a majority that the second proxy has counted with that result.
   private List<String> counted(String result) throws IOException {
-    String address = cluster.cluster().proxy(2).metricsAddress();
-    String page = Answer.of(cluster.cluster().backend().get(address, "/metrics")).body();
+    String address = cluster.metricsAddress(2);
+    String page = Answer.of(cluster.backend().get(address, "/metrics")).body();
     return Pattern.compile(
             "martlet_proxy_without_majority_total\\{.*result=\"%s\".*work=\"(\\w+)\".*} [1-9]"
                 .formatted(result))

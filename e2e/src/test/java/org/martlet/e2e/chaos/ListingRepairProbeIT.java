@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
+import org.martlet.e2e.machine.RoleMachine;
 
 /// Listings and counts after a failure: every replica of a container and of the account comes to
 /// say the same, whatever it missed. Objects are processes of their own here, so that they go on.
@@ -37,7 +38,7 @@ class ListingRepairProbeIT {
   @BeforeAll
   void start(@TempDir Path work) throws IOException {
     cluster = ProbeCluster.start(work, 2, 2, true);
-    otherProxy = new ProxyClient(cluster.cluster().proxy(2).url());
+    otherProxy = new ProxyClient(cluster.url(2));
   }
 
   /// A device without a vote gets none while another is away.
@@ -64,7 +65,7 @@ class ListingRepairProbeIT {
   }
 
   private void killListings(Place place) {
-    cluster.node(place.node()).process(ChaosNode.LISTINGS).kill();
+    cluster.node(place.node()).process(RoleMachine.LISTINGS).kill();
   }
 
   private static TreeSet<String> names(HttpResponse<byte[]> answer) {

@@ -71,7 +71,7 @@ class ObjectRepairProbeIT {
   @Order(3)
   class OfPartPower extends PartPowerProbes {
     OfPartPower() {
-      super(cluster.cluster());
+      super(cluster);
     }
   }
 
@@ -230,7 +230,7 @@ class ObjectRepairProbeIT {
     awaitBody(handoff, content(path, 70_000));
     cluster.does(202, "POST", path, "X-Object-Meta-V", "meanwhile");
     cluster.node(primary.node()).kill();
-    cluster.cluster().files().initDevices(List.of(cluster.node(primary.node()).medium().path()));
+    cluster.files().initDevices(List.of(cluster.node(primary.node()).medium().path()));
     cluster.startAll();
     awaitBody(primary, content(path, 70_000));
     awaitMeta(primary, "meanwhile");

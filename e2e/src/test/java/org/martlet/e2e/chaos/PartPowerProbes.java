@@ -22,16 +22,16 @@ import tools.jackson.databind.json.JsonMapper;
 abstract class PartPowerProbes {
   private static final Duration PATIENCE = Duration.ofSeconds(180);
 
-  private final ChaosCluster cluster;
+  private final ProbeCluster cluster;
 
-  PartPowerProbes(ChaosCluster cluster) {
+  PartPowerProbes(ProbeCluster cluster) {
     this.cluster = cluster;
   }
 
   @Test
   void noRequestFailsAndEveryCopyIsInItsPlace() throws Exception {
     int before = ring().partPower();
-    try (SteadyLoad load = SteadyLoad.start(cluster.url(), "one-push", 4)) {
+    try (SteadyLoad load = SteadyLoad.start(cluster.url(1), "one-push", 4)) {
       load.awaitMore(300);
       increase();
       assertThat(push()).as("one push").extracting(Finished::exitCode).isEqualTo(0);
@@ -48,14 +48,14 @@ abstract class PartPowerProbes {
 
   @Test
   void aServerThatWasDownDuringThePushGetsTheRingLater() throws Exception {
-    try (SteadyLoad load = SteadyLoad.start(cluster.url(), "late", 4)) {
+    try (SteadyLoad load = SteadyLoad.start(cluster.url(1), "late", 4)) {
       load.awaitMore(200);
-      cluster.node(cluster.size()).kill();
+      cluster.node(ProbeCluster.NODES).kill();
       increase();
       assertThat(push().exitCode()).as("one is missing").isEqualTo(1);
       load.awaitMore(100);
-      cluster.node(cluster.size()).launch(Map.of());
-      cluster.awaitWell();
+      cluster.node(ProbeCluster.NODES).launch(Map.of());
+      cluster.startAll();
       load.awaitMore(100);
       assertThat(show().exitCode()).as("one is behind").isEqualTo(1);
       assertThat(push().exitCode()).isZero();
@@ -91,7 +91,7 @@ abstract class PartPowerProbes {
     words.add(command);
     words.addAll(
         List.of("--cluster", cluster.files().member(0).resolve("cluster.toml").toString()));
-    words.addAll(List.of("--server", cluster.url().replace("http://", "")));
+    words.addAll(List.of("--server", cluster.url(1).replace("http://", "")));
     words.addAll(List.of(more));
     return MartletProcess.run(words, null);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,10 +24,12 @@ import org.martlet.common.protocol.Consistency;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.machine.Cluster;
+import org.martlet.e2e.machine.RoleMachine;
 
 /// Four nodes and a proxy for tests that stop servers on purpose, write, start them again, and wait
 /// until every replica is as it should be. Each path has three primaries and one handoff.
-final class ProbeCluster implements AutoCloseable {
+final class ProbeCluster extends Cluster<RoleMachine> {
   static final Duration PATIENCE = Duration.ofSeconds(180);
   static final int NODES = 4;
   private static final byte[] NOTHING = new byte[0];
@@ -36,15 +39,22 @@ final class ProbeCluster implements AutoCloseable {
   /// @param policy of an object; 0 for the others
   record Place(int node, String address, String target, int policy) {}
 
-  private final ChaosCluster cluster;
+  private final Network network;
+  private final ClusterFiles files;
+  private final Backend backend;
   private final ProxyClient proxy;
   private final PathHasher hasher = new PathHasher("", ClusterFiles.HASH_SUFFIX);
-  private final Map<String, Ring> rings;
+  private final Map<String, Ring> rings = new TreeMap<>();
+  private final List<ChaosNode> nodes = new ArrayList<>();
 
-  private ProbeCluster(ChaosCluster cluster, Map<String, Ring> rings) {
-    this.cluster = cluster;
-    this.proxy = new ProxyClient(cluster.url());
-    this.rings = rings;
+  private ProbeCluster(Network network, ClusterFiles files) throws IOException {
+    this.network = network;
+    this.files = files;
+    this.backend = new Backend(files.member(0).resolve("cluster.toml"), files.rings());
+    this.proxy = new ProxyClient(url(1));
+    for (String name : files.replicatedRings()) {
+      rings.put(name, files.ring(name));
+    }
   }
 
   /// Its policies go on without a majority.
@@ -54,7 +64,7 @@ final class ProbeCluster implements AutoCloseable {
   }
 
   static ProbeCluster start(Path root, ClusterShape shape) throws IOException {
-    return around(ChaosCluster.start(root, new LoopbackNetwork(), shape), shape.policies().size());
+    return start(root, new LoopbackNetwork(), shape, Map.of());
   }
 
   static ClusterShape shape(int proxies, int policies, boolean separate) {
@@ -62,29 +72,94 @@ final class ProbeCluster implements AutoCloseable {
     return new ClusterShape(NODES, proxies, all, separate, 7, ClusterShape.PATIENT);
   }
 
-  /// @param cluster of four nodes
-  static ProbeCluster around(ChaosCluster cluster, int policies) throws IOException {
-    Map<String, Ring> rings = new TreeMap<>();
-    for (String service : List.of("container", "account")) {
-      rings.put(service, cluster.files().ring(service));
+  /// Writes all files, makes the devices, and starts every process.
+  ///
+  /// @param variables replace keys of the files, at every start of every process
+  static ProbeCluster start(
+      Path root, Network network, ClusterShape shape, Map<String, String> variables)
+      throws IOException {
+    ClusterFiles files = new ClusterFiles(root, network, shape, variables);
+    files.writeConfig();
+    files.makeRings(shape.seed());
+    ProbeCluster cluster = new ProbeCluster(network, files);
+    try {
+      cluster.equip(shape);
+      cluster.startAll();
+      return cluster;
+    } catch (IOException | RuntimeException | Error e) {
+      cluster.close();
+      throw e;
     }
-    for (int policy = 0; policy < policies; policy++) {
-      String name = ClusterFiles.ringName(policy);
-      rings.put(name, cluster.files().ring(name));
+  }
+
+  private void equip(ClusterShape shape) throws IOException {
+    List<String> roles =
+        shape.separate()
+            ? List.of(RoleMachine.OBJECTS, RoleMachine.LISTINGS)
+            : List.of(RoleMachine.NODE);
+    List<Path> devices = new ArrayList<>();
+    for (int n = 1; n <= shape.nodes(); n++) {
+      int member = n;
+      List<RoleMachine> servers = roles.stream().map(r -> add(files.server(member, r))).toList();
+      nodes.add(new ChaosNode(servers, Medium.directory(files.device(n, "d1")), files));
+      devices.add(files.device(n, "d1"));
+      devices.add(Files.createDirectories(files.device(n, "d2")));
     }
-    return new ProbeCluster(cluster, rings);
+    files.initDevices(devices);
+    shape.proxyMembers().forEach(member -> add(files.server(member, RoleMachine.PROXY)));
   }
 
   ChaosNode node(int number) {
-    return cluster.node(number);
+    return nodes.get(number - 1);
+  }
+
+  ClusterFiles files() {
+    return files;
+  }
+
+  Backend backend() {
+    return backend;
+  }
+
+  /// @param proxy from 1
+  String url(int proxy) {
+    return "http://" + host(proxy) + ":" + network.ports().proxy();
+  }
+
+  String metricsAddress(int proxy) {
+    return host(proxy) + ":" + network.ports().metrics();
+  }
+
+  private String host(int proxy) {
+    return network.address(files.shape().proxyMembers().get(proxy - 1));
   }
 
   /// Starts whatever is down and waits until everything is ready.
+  ///
+  /// @throws AssertionError if a server ends by itself or does not come up
   void startAll() {
-    for (int n = 1; n <= NODES; n++) {
-      cluster.node(n).launch(Map.of());
+    machines().forEach(machine -> machine.launch(Map.of()));
+    Ports ports = network.ports();
+    for (int n = 1; n <= nodes.size(); n++) {
+      for (int port : List.of(ports.object(), ports.container(), ports.account())) {
+        awaitReady(network.address(n) + ":" + port);
+      }
     }
-    cluster.awaitWell();
+    for (int member : files.shape().proxyMembers()) {
+      awaitReady(network.address(member) + ":" + ports.proxy());
+    }
+  }
+
+  private void awaitReady(String address) {
+    Waiting.until(
+        PATIENCE,
+        () -> {
+          assertThat(machines()).as("logs are in %s", files.root()).allMatch(RoleMachine::isAlive);
+          return backend.whyNotReady(address).isEmpty();
+        });
+    assertThat(backend.whyNotReady(address))
+        .as("%s; logs are in %s", address, files.root())
+        .isEmpty();
   }
 
   HttpResponse<byte[]> send(String method, String path, byte[] body, String... headers)
@@ -130,9 +205,10 @@ final class ProbeCluster implements AutoCloseable {
   }
 
   /// Waits until the devices of a new cluster have compared themselves, and so have a vote.
-  void awaitVotes() {
-    Waiting.until(PATIENCE, () -> cluster.backend().whoLacksAVote().isEmpty());
-    assertThat(cluster.backend().whoLacksAVote()).isEmpty();
+  @Override
+  public void awaitVotes() {
+    Waiting.until(PATIENCE, () -> backend.whoLacksAVote().isEmpty());
+    assertThat(backend.whoLacksAVote()).isEmpty();
   }
 
   /// Where a primary that is down is stood in for.
@@ -181,9 +257,7 @@ final class ProbeCluster implements AutoCloseable {
     if (place.policy() > 0) {
       all.addAll(List.of("X-Backend-Storage-Policy-Index", "" + place.policy()));
     }
-    return cluster
-        .backend()
-        .get(place.address(), place.target() + query, all.toArray(String[]::new));
+    return backend.get(place.address(), place.target() + query, all.toArray(String[]::new));
   }
 
   HttpResponse<byte[]> ask(Place place) throws IOException {
@@ -230,12 +304,9 @@ final class ProbeCluster implements AutoCloseable {
                 && ObjectReads.header(answer, "X-Backend-Timestamp").isEmpty());
   }
 
-  ChaosCluster cluster() {
-    return cluster;
-  }
-
   @Override
   public void close() {
-    cluster.close();
+    super.close();
+    network.close();
   }
 }

@@ -42,7 +42,7 @@ abstract class RemovalProbes {
   void aBodyGoesWhenAllReplicasOfItsRecordAgreeAndNobodyReadsIt() throws Exception {
     cluster.awaitVotes();
     cluster.does(201, "PUT", "/coded", "X-Storage-Policy", ClusterFiles.policyName(1));
-    Ring ring = cluster.cluster().files().ring(ERASURE.ringName());
+    Ring ring = cluster.files().ring(ERASURE.ringName());
     String read =
         name(
             "read",
@@ -54,9 +54,8 @@ abstract class RemovalProbes {
     for (String name : List.of(undecided, decided, "deleted", "overwritten", "overwritten")) {
       put(name, 300_000);
     }
-    try (FragmentCensus census = new FragmentCensus(cluster.cluster().backend());
-        InputStream download =
-            new ProxyClient(cluster.cluster().url()).download("/coded/" + read)) {
+    try (FragmentCensus census = new FragmentCensus(cluster.backend());
+        InputStream download = new ProxyClient(cluster.url(1)).download("/coded/" + read)) {
       leaveRemains(census.on(ring.primaries(ring.partition(hash("failed"))).getFirst()));
       cluster.does(204, "DELETE", "/coded/" + read);
       cluster.does(204, "DELETE", "/coded/deleted");

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.chaos.ProbeCluster.Place;
+import org.martlet.e2e.machine.RoleMachine;
 
 /// What storage nodes do by themselves, over real HTTP to each other: delete what has expired,
 /// empty deleted accounts, move objects out of a wrong storage policy. Always some of them are down
@@ -110,7 +111,7 @@ abstract class ServiceProbes {
     long end = secondsFromNow(25);
     cluster.does(201, "PUT", extended, BODY, "X-Delete-At", "" + end);
     cluster.does(201, "PUT", ended, BODY, "X-Delete-At", "" + end);
-    cluster.node(late.node()).process(ChaosNode.OBJECTS).kill();
+    cluster.node(late.node()).process(RoleMachine.OBJECTS).kill();
     cluster.does(202, "POST", extended, "X-Delete-After", "3600", "X-Object-Meta-V", "longer");
     awaitSecond(end);
     assertThat(cluster.send("GET", ended, NOTHING).statusCode()).as("at once").isEqualTo(404);
@@ -142,7 +143,7 @@ abstract class ServiceProbes {
   @Test
   void aDeletedAccountIsEmptiedAlsoOnANodeThatWasDown() throws IOException {
     String name = "AUTH_reaped";
-    ProxyClient admin = new ProxyClient(cluster.cluster().url(), name, "admin:admin", "admin");
+    ProxyClient admin = new ProxyClient(cluster.url(1), name, "admin:admin", "admin");
     must(201, admin.send("PUT", "", NOTHING));
     List<ObjectPath> objects = new ArrayList<>();
     for (int policy = 0; policy < 2; policy++) {
@@ -311,7 +312,7 @@ abstract class ServiceProbes {
   }
 
   private void killListings(List<Place> places) {
-    places.forEach(place -> cluster.node(place.node()).process(ChaosNode.LISTINGS).kill());
+    places.forEach(place -> cluster.node(place.node()).process(RoleMachine.LISTINGS).kill());
   }
 
   private static byte[] rightBody(String name) {

@@ -10,17 +10,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// An account of a cluster, with its owner's clients.
-record Account(LocalCluster cluster, String name, SwiftClient swift, S3Client s3)
+record Account(UpMachine cluster, String name, SwiftClient swift, S3Client s3)
     implements AutoCloseable {
-  static Account of(LocalCluster cluster, String name) {
+  static Account of(UpMachine cluster, String name) {
     Tenant tenant = new Tenant(cluster.url(), name);
     S3Client s3 =
         tenant
@@ -44,7 +44,7 @@ record Account(LocalCluster cluster, String name, SwiftClient swift, S3Client s3
   /// log of its JVM, and several run at once.
   String operate(String line) {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
-    words.add("--cluster=" + cluster.data().resolve("etc/cluster.toml"));
+    words.add("--cluster=" + cluster.home().resolve("etc/cluster.toml"));
     words.add("--auth=" + cluster.url() + "/auth/v1.0");
     try (MartletProcess command = MartletProcess.start(Map.of(), words.toArray(String[]::new))) {
       assertThat(command.exitCode()).as("%s: %s", line, command.output()).isZero();
@@ -62,7 +62,7 @@ record Account(LocalCluster cluster, String name, SwiftClient swift, S3Client s3
   }
 
   Path keyFile() throws IOException {
-    return Files.writeString(cluster.data().resolveSibling(name + ".key"), Tenant.KEY);
+    return Files.writeString(cluster.home().resolveSibling(name + ".key"), Tenant.KEY);
   }
 
   static HttpResponse<byte[]> ok(HttpResponse<byte[]> response) {

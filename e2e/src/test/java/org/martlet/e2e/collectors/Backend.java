@@ -33,11 +33,11 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ServerFiles;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.collectors.Bucket.Policy;
+import org.martlet.e2e.machine.UpMachine;
 import tools.jackson.databind.JsonNode;
 
-/// Speaks to the storage servers of a [LocalCluster] as they do to each other. So it sees what
+/// Speaks to the storage servers of a [UpMachine] as they do to each other. So it sees what
 /// clients cannot, and can leave what only failures leave.
 final class Backend implements AutoCloseable {
   private final HttpClient http =
@@ -47,8 +47,8 @@ final class Backend implements AutoCloseable {
   private final BackendSignature signature;
 
   /// @param ahead how far the servers' clock is ahead
-  Backend(LocalCluster running, Duration ahead) {
-    data = running.data();
+  Backend(UpMachine running, Duration ahead) {
+    data = running.home();
     cluster = ServerFiles.cluster(data.resolve("etc/cluster.toml"));
     signature = cluster.signature(InstantSource.offset(InstantSource.system(), ahead));
   }

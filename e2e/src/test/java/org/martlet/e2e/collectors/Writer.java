@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.martlet.e2e.LocalCluster;
+import org.martlet.e2e.machine.UpMachine;
 
 /// Every way in which bytes get into a cluster, or to another place in it.
 enum Writer {
@@ -47,7 +47,7 @@ enum Writer {
   }
 
   /// Returns when all is stored, and the originals are deleted.
-  List<Stored> write(LocalCluster cluster, LocalCluster secondSite) throws IOException {
+  List<Stored> write(UpMachine cluster, UpMachine secondSite) throws IOException {
     try (Account here = Account.of(cluster, account());
         Account there = Account.of(secondSite, account())) {
       Workspace work = new Workspace(here, there, new ArrayList<>());

@@ -31,11 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.FakeClock;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
 import org.martlet.e2e.collectors.Bucket.Policy;
 import org.martlet.e2e.collectors.Collector.Decoy;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.keymanager.KeyFile;
 
 /// No [Collector] removes bytes that a [Writer] has stored. A test that reads back at once cannot
@@ -117,10 +117,9 @@ class WritersAndCollectorsIT {
   void everyByteOfEveryWriterOutlastsEveryCollector() throws Exception {
     assumeTrue(FakeClock.isPossible(), "needs faketime");
     Path data = configure("here");
-    try (LocalCluster cluster =
-        LocalCluster.up(data, QUICK_TRANSITIONS, "--erasure=2+1", "--devices=4")) {
-      try (LocalCluster second =
-          LocalCluster.up(configure("there"), "--replicas=1", "--devices=1")) {
+    try (UpMachine cluster =
+        UpMachine.up(data, QUICK_TRANSITIONS, "--erasure=2+1", "--devices=4")) {
+      try (UpMachine second = UpMachine.up(configure("there"), "--replicas=1", "--devices=1")) {
         write(cluster, second);
       }
       plantDecoys(cluster);
@@ -144,7 +143,7 @@ class WritersAndCollectorsIT {
   }
 
   /// Several at once. The last ones begin, since they wait for jobs.
-  private void write(LocalCluster cluster, LocalCluster second) {
+  private void write(UpMachine cluster, UpMachine second) {
     Map<Writer, Future<List<Stored>>> running = new EnumMap<>(Writer.class);
     try (ExecutorService threads = Executors.newFixedThreadPool(10)) {
       for (Writer writer : List.of(Writer.values()).reversed()) {
@@ -156,7 +155,7 @@ class WritersAndCollectorsIT {
             .map(writer -> () -> stored.put(writer, running.get(writer).get())));
   }
 
-  private void plantDecoys(LocalCluster cluster) throws IOException {
+  private void plantDecoys(UpMachine cluster) throws IOException {
     try (Backend backend = new Backend(cluster, Duration.ZERO);
         Account account = Account.of(cluster, Decoys.ACCOUNT)) {
       assertThat(backend.report("jobs").required("jobs").findValuesAsString("name"))
@@ -189,7 +188,7 @@ class WritersAndCollectorsIT {
     variables.putAll(settings);
     Duration ahead = Duration.ofDays(daysLater);
     Instant start = Instant.now().plus(ahead);
-    try (LocalCluster cluster = LocalCluster.up(data, variables);
+    try (UpMachine cluster = UpMachine.up(data, variables);
         Backend backend = new Backend(cluster, ahead)) {
       Rest rest = new Rest(backend, start);
       assertAll(
@@ -257,7 +256,7 @@ class WritersAndCollectorsIT {
   }
 
   /// A line for each object that does not read as it was written.
-  private String damage(LocalCluster cluster) {
+  private String damage(UpMachine cluster) {
     StringBuilder lines = new StringBuilder();
     stored.forEach(
         (writer, objects) -> {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.compare.Replay.Outcome;
+import org.martlet.e2e.machine.UpMachine;
 
 /// Martlet answers as Swift did when the scenarios were recorded.
 ///
@@ -57,7 +57,7 @@ class SwiftAnswersIT {
   void answersAsSwiftDoes(@TempDir Path data) throws Exception {
     List<Scenario> chosen = scenarios.stream().filter(this::isChosen).toList();
     List<Outcome> outcomes;
-    try (LocalCluster cluster = LocalCluster.up(data, LIKE_SWIFT)) {
+    try (UpMachine cluster = UpMachine.up(data, LIKE_SWIFT)) {
       Player player = new Player(URI.create(cluster.url()), InstantSource.system(), FIRST_ID);
       outcomes = new Replay(player).play(chosen);
     }

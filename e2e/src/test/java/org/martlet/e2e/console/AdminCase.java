@@ -17,8 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.e2e.ClassOrder;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.UpMachine;
 import org.openqa.selenium.Keys;
 
 /// A browser at the console of a cluster. All subclasses share both, so each test uses names of its
@@ -26,7 +26,7 @@ import org.openqa.selenium.Keys;
 @ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @ResourceLock("the shared browser")
 abstract class AdminCase {
-  LocalCluster cluster;
+  UpMachine cluster;
 
   /// Of test:tester.
   SwiftClient client;
@@ -49,7 +49,7 @@ abstract class AdminCase {
         client = cluster.client();
         browser = running.browser;
         keyboard = new Keyboard(browser, "body");
-        url = cluster.process().await(ConsoleCase.CONSOLE).group(1) + "/";
+        url = cluster.server().await(ConsoleCase.CONSOLE).group(1) + "/";
         browser.forget();
         browser.size(1440, 900);
       };
@@ -100,7 +100,7 @@ abstract class AdminCase {
         .isEmpty();
   }
 
-  private record Running(Path directory, Browser browser, LocalCluster cluster, HttpServer receiver)
+  private record Running(Path directory, Browser browser, UpMachine cluster, HttpServer receiver)
       implements AutoCloseable {
     static Running start() {
       try {
@@ -125,7 +125,7 @@ abstract class AdminCase {
         return new Running(
             directory,
             browser,
-            LocalCluster.up(directory.resolve("data"), "--erasure", "2+2"),
+            UpMachine.up(directory.resolve("data"), "--erasure", "2+2"),
             receiver);
       } catch (IOException e) {
         throw new UncheckedIOException(e);

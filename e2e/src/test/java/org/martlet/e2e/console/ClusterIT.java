@@ -87,7 +87,7 @@ class ClusterIT extends ConsoleCase {
   @Test
   @Order(Integer.MAX_VALUE)
   void aMissingDiskIsOneProblemWithOneRemedy() throws IOException {
-    Files.delete(cluster.data().resolve("devices/d2/device.json"));
+    Files.delete(cluster.home().resolve("devices/d2/device.json"));
     browser.press("Sign out");
     browser.press("Open as admin:admin");
     browser.press("Cluster");
@@ -107,7 +107,7 @@ class ClusterIT extends ConsoleCase {
     Pasted.run(
         "export TMPDIR='" + files + "'\n" + Pasted.block(browser, "martlet disk replace d2"));
     browser.awaitNoText("This page goes on when");
-    assertThat(cluster.data().resolve("devices/d2/device.json")).exists();
+    assertThat(cluster.home().resolve("devices/d2/device.json")).exists();
   }
 
   @Test
@@ -177,7 +177,7 @@ class ClusterIT extends ConsoleCase {
   @Test
   void operatorsResumeReplication() {
     String martlet = MartletProcess.home().resolve("martlet").toString();
-    String file = cluster.data().resolve("etc/cluster.toml").toString();
+    String file = cluster.home().resolve("etc/cluster.toml").toString();
     assertThat(
             MartletProcess.run(List.of(martlet, "replication", "--cluster", file, "pause"), null)
                 .exitCode())
@@ -194,7 +194,7 @@ class ClusterIT extends ConsoleCase {
   /// At the console of a second proxy, whose machine has a newer ring than all others.
   @Test
   void operatorsGiveANewRingToAllServers(@TempDir Path rings) throws Exception {
-    Path theirs = cluster.data().resolve("rings");
+    Path theirs = cluster.home().resolve("rings");
     for (String name : List.of("account.ring.gz", "container.ring.gz", "object.ring.gz")) {
       Files.copy(theirs.resolve(name), rings.resolve(name));
     }
@@ -209,7 +209,7 @@ class ClusterIT extends ConsoleCase {
             "MARTLET_CLUSTER__CLUSTER__RING_DIRECTORY", rings.toString(),
             "MARTLET_PROXY_SERVER__LISTEN__BIND_PORT", ports.get(0),
             "MARTLET_PROXY_SERVER__CONSOLE__BIND_PORT", ports.get(1));
-    String file = cluster.data().resolve("etc/proxy-server.toml").toString();
+    String file = cluster.home().resolve("etc/proxy-server.toml").toString();
     browser.press("Sign out");
     browser.press("Open as admin:admin");
     browser.awaitText("New bucket");
@@ -239,7 +239,7 @@ class ClusterIT extends ConsoleCase {
 
   @Test
   void withoutTheBuilderOperatorsSeeTheCommands() throws IOException {
-    Path builder = cluster.data().resolve("rings/object.builder");
+    Path builder = cluster.home().resolve("rings/object.builder");
     Path away = Files.move(builder, builder.resolveSibling("away"));
     try {
       browser.press("Sign out");

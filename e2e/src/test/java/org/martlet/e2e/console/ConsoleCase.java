@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.e2e.ClassOrder;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.UpMachine;
 
 /// A browser that is signed in at the console of a cluster. Each test uses a container of its own.
 @ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
@@ -27,7 +27,7 @@ abstract class ConsoleCase {
   static final Pattern CONSOLE = Pattern.compile("console +(http://127\\.0\\.0\\.1:\\d+)");
   private static final Pattern VERSION = Pattern.compile("\"version_id\"");
 
-  LocalCluster cluster;
+  UpMachine cluster;
   SwiftClient client;
   Browser browser;
   String url;
@@ -36,7 +36,7 @@ abstract class ConsoleCase {
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     browser = Browser.open(directory.resolve("profile"));
-    cluster = LocalCluster.up(directory.resolve("data"));
+    cluster = UpMachine.up(directory.resolve("data"));
     client = cluster.client();
     url = console() + "/";
     files = Files.createDirectories(directory.resolve("files"));
@@ -46,7 +46,7 @@ abstract class ConsoleCase {
 
   /// The console's address, which changes when the cluster starts again.
   final String console() {
-    return cluster.process().await(CONSOLE).group(1);
+    return cluster.server().await(CONSOLE).group(1);
   }
 
   @AfterAll

@@ -69,7 +69,7 @@ class ManyFilesIT extends ConsoleCase {
   /// No read sees an upload that the kill has left on one device, until replication spreads it.
   private void awaitReplication() {
     String martlet = MartletProcess.home().resolve("martlet").toString();
-    String file = cluster.data().resolve("etc/cluster.toml").toString();
+    String file = cluster.home().resolve("etc/cluster.toml").toString();
     MartletProcess.Finished waited =
         MartletProcess.run(
             List.of(martlet, "ring", "wait", "--cluster", file, "--timeout", "120"), null);

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.FreePorts;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.identity.keystone.FakeKeystone;
 import org.martlet.identity.keystone.TestKeystone;
 import org.martlet.identity.ldap.FakeDirectory;
@@ -292,11 +292,10 @@ class PeopleIT extends AdminCase {
           WITH_PROVIDERS.formatted(directory.table(), silent.getLocalPort(), keystone.table()));
       int port = FreePorts.find(1).getFirst();
       String other = "127.0.0.1:" + port;
-      try (LocalCluster own =
-          LocalCluster.up(
-              files.resolve("data"), Map.of("MARTLET_CLUSTER__CLUSTER__PROXIES", other))) {
+      try (UpMachine own =
+          UpMachine.up(files.resolve("data"), Map.of("MARTLET_CLUSTER__CLUSTER__PROXIES", other))) {
         cluster = own;
-        url = own.process().await(ConsoleCase.CONSOLE).group(1) + "/";
+        url = own.server().await(ConsoleCase.CONSOLE).group(1) + "/";
         browser.go(url + "#/users/audit/");
         keyboard.press("Open as admin:admin");
         browser.awaitText("Entries of " + other + " may be missing");

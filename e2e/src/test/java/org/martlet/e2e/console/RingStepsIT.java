@@ -9,15 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
-import org.martlet.e2e.LocalCluster;
+import org.martlet.e2e.machine.UpMachine;
 
 /// An operator changes all rings of a cluster without a record.
 @Tag("browser")
 class RingStepsIT extends AdminCase {
   @Test
   void aWeightChangesInAllRings(@TempDir Path data) throws Exception {
-    try (LocalCluster own = LocalCluster.up(data)) {
-      url = own.process().await(ConsoleCase.CONSOLE).group(1) + "/";
+    try (UpMachine own = UpMachine.up(data)) {
+      url = own.server().await(ConsoleCase.CONSOLE).group(1) + "/";
       asOperator("#/cluster/machines/");
       keyboard.press("d4");
       browser.awaitText("Compared with its peers");

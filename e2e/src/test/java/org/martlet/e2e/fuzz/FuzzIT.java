@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.machine.UpMachine;
 
 /// Whatever comes in, a proxy answers, blames no server, logs no stack trace and keeps no memory.
 ///
@@ -70,7 +70,7 @@ class FuzzIT {
 
   @Test
   void whateverComesIsAnswered(@TempDir Path data) throws Exception {
-    try (LocalCluster cluster = LocalCluster.up(data, OPTIONS);
+    try (UpMachine cluster = UpMachine.up(data, OPTIONS);
         ServerSocket outside = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       outsideUrl = "http://127.0.0.1:" + outside.getLocalPort() + "/entity";
       Target target = new Target(URI.create(cluster.url()));
@@ -184,9 +184,9 @@ class FuzzIT {
   }
 
   /// After all garbage is gone.
-  private static long liveBytes(LocalCluster cluster) {
+  private static long liveBytes(UpMachine cluster) {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    String pid = Long.toString(cluster.process().pid());
+    String pid = Long.toString(cluster.server().pid());
     String histogram = MartletProcess.run(List.of(jcmd, pid, "GC.class_histogram"), null).output();
     Matcher total = TOTAL.matcher(histogram);
     assertThat(total.find()).as(histogram).isTrue();

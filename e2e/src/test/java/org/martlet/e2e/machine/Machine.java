@@ -27,8 +27,9 @@ import org.martlet.e2e.SwiftClient;
 import picocli.CommandLine;
 
 /// A home, its disks and its server process, at a loopback address that no other test uses. Server
-/// and commands are those of the release that is installed on it. Subclasses mount file
-/// systems as its disks, and put it into a network namespace.
+/// and commands are those of the release that is installed on it. It runs `martlet serve`.
+/// Subclasses mount file systems as its disks, put it into a network namespace, or run the other
+/// commands that serve: [UpMachine] and [RoleMachine].
 public class Machine implements AutoCloseable {
   public static final String USER = "main:admin";
   public static final String ACCESS_KEY = "FIRSTOPERATOR";
@@ -308,9 +309,14 @@ public class Machine implements AutoCloseable {
     return done.output();
   }
 
+  /// The words before each `martlet` of this machine.
+  protected List<String> prefix() {
+    return List.of("env", "MARTLET_HOME=" + home());
+  }
+
   protected final List<String> words(String... command) {
-    List<String> words =
-        new ArrayList<>(List.of("env", "MARTLET_HOME=" + home(), "" + release.resolve("martlet")));
+    List<String> words = new ArrayList<>(prefix());
+    words.add(release.resolve("martlet").toString());
     words.addAll(List.of(String.join(" ", command).split(" ")));
     return words;
   }

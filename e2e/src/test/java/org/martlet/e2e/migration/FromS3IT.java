@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.cli.imports.ImportCommands;
-import org.martlet.e2e.LocalCluster;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.sources.RealGarage;
 import org.martlet.e2e.sources.RealS3;
 import org.martlet.e2e.sources.RealSeaweedFs;
@@ -37,7 +37,7 @@ class FromS3IT {
   void start(@TempDir Path work) throws Exception {
     minio = new Minio(work);
     closer.register(minio::close);
-    operator = new Operator(LocalCluster.up(work.resolve("data")));
+    operator = new Operator(UpMachine.up(work.resolve("data")));
     closer.register(operator.cluster()::close);
     minio.connect();
     there = new Clients(minio.url());

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.sources.RealSwift;
 import tools.jackson.databind.JsonNode;
 
@@ -62,7 +62,7 @@ class FromSwiftIT {
     makeHiddenNames();
     operator =
         new Operator(
-            LocalCluster.up(
+            UpMachine.up(
                 work.resolve("data"),
                 Map.of(
                     "MARTLET_REPLICATOR__EXPIRER__INTERVAL",

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.common.runtime.Seeds;
-import org.martlet.e2e.LocalCluster;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.migration.Source.Holder;
 import org.martlet.e2e.migration.Source.Key;
 import org.martlet.e2e.migration.Source.Statement;
@@ -43,14 +43,14 @@ class ImportsPropertyIT {
       "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:*\", \"Resource\": \"*\"}]}";
 
   private Path work;
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private Operator operator;
   private Clients clients;
 
   @BeforeAll
   void start(@TempDir Path directory) {
     work = directory;
-    cluster = LocalCluster.up(work.resolve("data"));
+    cluster = UpMachine.up(work.resolve("data"));
     operator = new Operator(cluster);
     clients = new Clients(cluster.url());
   }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.e2e.FreePorts;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.sources.RealMinio;
 import org.martlet.e2e.sources.RealS3;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -37,7 +37,7 @@ class LiveImportProbeIT {
   private final Closer closer = Closer.create();
   private Path work;
   private RealMinio minio;
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private Operator operator;
   private S3Client old;
 
@@ -48,7 +48,7 @@ class LiveImportProbeIT {
     closer.register(minio::close);
     old = minio.s3();
     closer.register(old::close);
-    cluster = LocalCluster.up(work.resolve("martlet"));
+    cluster = UpMachine.up(work.resolve("martlet"));
     closer.register(cluster::close);
     operator = new Operator(cluster);
   }

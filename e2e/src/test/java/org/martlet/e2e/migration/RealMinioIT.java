@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
@@ -122,11 +122,11 @@ class RealMinioIT {
   }
 
   private Operator startMartlet(Path work) throws IOException {
-    LocalCluster cluster = LocalCluster.up(work.resolve("data"));
+    UpMachine cluster = UpMachine.up(work.resolve("data"));
     closer.register(cluster::close);
     cluster.kill();
     Files.writeString(
-        cluster.data().resolve("etc/cluster.toml"),
+        cluster.home().resolve("etc/cluster.toml"),
         "\n[[event_receiver]]\nname = 'audit'\nurl = '%s/healthcheck'\n".formatted(cluster.url()),
         StandardOpenOption.APPEND);
     cluster.start();

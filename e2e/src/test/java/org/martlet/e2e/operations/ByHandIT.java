@@ -29,9 +29,9 @@ class ByHandIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void everyCommandOfTheAppendixDoesWhatItSays() throws IOException {
-    Optional<String> missing = Machines.missing();
+    Optional<String> missing = Hosts.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    try (Machines machines = Machines.start(work, MACHINES)) {
+    try (Hosts machines = Hosts.start(work, MACHINES)) {
       Operator operator = new Operator(machines, TRANSCRIPT);
       for (String page : PAGES) {
         operator.follow(page, block -> true);

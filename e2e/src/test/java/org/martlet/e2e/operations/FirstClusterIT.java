@@ -25,9 +25,9 @@ class FirstClusterIT {
 
   @Test
   void sevenCommandsMakeAClusterAndThreeAddAMachine() throws IOException {
-    Optional<String> missing = Machines.missing();
+    Optional<String> missing = Hosts.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    try (Machines machines = Machines.start(work, MACHINES)) {
+    try (Hosts machines = Hosts.start(work, MACHINES)) {
       Operator operator = new Operator(machines, Path.of("target", "first-cluster.txt"));
       for (String machine : MACHINES) {
         // It makes what the package has.

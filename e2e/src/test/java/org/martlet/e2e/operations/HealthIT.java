@@ -60,9 +60,9 @@ class HealthIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void checksAndCommandTellWhatTheClusterCanDo() throws IOException {
-    Optional<String> missing = Machines.missing();
+    Optional<String> missing = Hosts.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    try (Machines machines = Machines.start(work, MACHINES)) {
+    try (Hosts machines = Hosts.start(work, MACHINES)) {
       operator = new Operator(machines, Path.of("target", "health.txt"));
       String key = install();
       aMachineThatIsCutOffSaysSo();

@@ -50,9 +50,9 @@ class OperationsIT {
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void everyCommandOfTheHandbookDoesWhatItSays() throws IOException {
-    Optional<String> missing = Machines.missing();
+    Optional<String> missing = Hosts.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    try (Machines machines = Machines.start(work, MACHINES)) {
+    try (Hosts machines = Hosts.start(work, MACHINES)) {
       operator = new Operator(machines, Path.of("target", "operations.txt"));
       install();
       follow("change", "upgrade");

@@ -16,12 +16,12 @@ import org.martlet.e2e.MartletProcess;
 final class Operator {
   private static final Pattern JOIN_TOKEN = Pattern.compile("mjt1_\\S+");
 
-  private final Machines machines;
+  private final Hosts machines;
   private final Path transcript;
   private String token = "TOKEN";
 
   /// @param transcript gets the commands, what they printed, and how long each took
-  Operator(Machines machines, Path transcript) throws IOException {
+  Operator(Hosts machines, Path transcript) throws IOException {
     this.machines = machines;
     this.transcript = transcript;
     Files.deleteIfExists(transcript);

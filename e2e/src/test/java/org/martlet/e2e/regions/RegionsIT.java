@@ -33,7 +33,7 @@ class RegionsIT {
   }
 
   @AfterEach
-  void stop() throws IOException {
+  void stop() {
     regions.close();
   }
 

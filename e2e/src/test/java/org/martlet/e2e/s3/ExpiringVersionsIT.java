@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
@@ -40,8 +40,8 @@ class ExpiringVersionsIT {
   private SwiftClient owner;
   private SwiftClient writer;
 
-  private LocalCluster up(Map<String, String> environment) {
-    LocalCluster cluster = LocalCluster.up(data, environment);
+  private UpMachine up(Map<String, String> environment) {
+    UpMachine cluster = UpMachine.up(data, environment);
     owner = cluster.client();
     writer = SwiftClient.login(cluster.url(), "test:tester3", "testing3");
     return cluster;
@@ -81,7 +81,7 @@ class ExpiringVersionsIT {
   @Test
   void anExpiryHidesTheObjectAndKeepsTheVersion() throws Exception {
     List<String> versions;
-    try (LocalCluster cluster = up(NO_EXPIRER);
+    try (UpMachine cluster = up(NO_EXPIRER);
         S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       owner.createContainer("kept");
       String unversioned = put("/kept/null");
@@ -125,7 +125,7 @@ class ExpiringVersionsIT {
       expect(201, owner.put(restored, NOTHING));
       expect(200, owner.get("/kept/restored"));
     }
-    try (LocalCluster cluster = up(QUICK);
+    try (UpMachine cluster = up(QUICK);
         S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       Waiting.await(
           "delete markers",
@@ -156,7 +156,7 @@ class ExpiringVersionsIT {
     assertThat(ofNewCluster).contains(SETTING);
     Files.writeString(file, ofNewCluster.replace(SETTING, ""));
     String stored;
-    try (LocalCluster cluster = up(NO_EXPIRER)) {
+    try (UpMachine cluster = up(NO_EXPIRER)) {
       create("/old");
       String kept = put("/old/kept");
       expect(403, writer.post("/old/kept", SOON));
@@ -170,7 +170,7 @@ class ExpiringVersionsIT {
       stored = put("/old/removed", SOON);
     }
     Files.writeString(file, ofNewCluster);
-    try (LocalCluster cluster = up(QUICK)) {
+    try (UpMachine cluster = up(QUICK)) {
       Waiting.await("the removal", () -> owner.list("old").equals(List.of("kept")));
       expect(404, owner.get(stored));
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.Md5;
 import org.martlet.e2e.Listings;
-import org.martlet.e2e.LocalCluster;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -50,12 +50,12 @@ import tools.jackson.databind.json.JsonMapper;
 class InventoryIT {
   private static final String CHECKSUM = "/manifest.checksum";
 
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private S3Client s3;
 
   @BeforeAll
   void start(@TempDir Path data) {
-    cluster = LocalCluster.up(data, Map.of("MARTLET_REPLICATOR__INVENTORY__INTERVAL", "1 s"));
+    cluster = UpMachine.up(data, Map.of("MARTLET_REPLICATOR__INVENTORY__INTERVAL", "1 s"));
     s3 = client("test:tester", "testing");
     s3.createBucket(request -> request.bucket("reports"));
     denyOtherAddresses("reports");

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.keymanager.FakeKmip;
 import org.martlet.keymanager.FakeVault;
 import org.martlet.keymanager.TestBarbican;
@@ -58,7 +58,7 @@ class KeyManagersIT {
           etc.resolve("proxy-server.toml"),
           "[encryption]\nkey = 'vault/%s'\n%s%s".formatted(vault.newKey(), tables, ids));
 
-      try (LocalCluster cluster = LocalCluster.up(etc.getParent())) {
+      try (UpMachine cluster = UpMachine.up(etc.getParent())) {
         storeOneObjectWithEach(cluster, keys.keySet());
         cluster.kill();
         for (String name : managers.keySet()) {
@@ -76,7 +76,7 @@ class KeyManagersIT {
     }
   }
 
-  private static void storeOneObjectWithEach(LocalCluster cluster, Iterable<String> keyIds) {
+  private static void storeOneObjectWithEach(UpMachine cluster, Iterable<String> keyIds) {
     try (S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       s3.createBucket(request -> request.bucket("files"));
       for (String id : keyIds) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.control.machine.Home;
 import org.martlet.e2e.FakeClock;
 import org.martlet.e2e.Listings;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkGlobalTime;
@@ -50,12 +50,12 @@ import software.amazon.awssdk.services.s3.model.TransitionStorageClass;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @org.junit.jupiter.api.Tag("features")
 class LifecycleRulesIT {
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private S3Client s3;
 
   @BeforeAll
   void start(@TempDir Path data) {
-    cluster = LocalCluster.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"));
+    cluster = UpMachine.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"));
     s3 = client(cluster);
   }
 
@@ -206,7 +206,7 @@ class LifecycleRulesIT {
     return s3.listObjectVersions(request -> request.bucket("versions").prefix("tmp/"));
   }
 
-  private static S3Client client(LocalCluster of) {
+  private static S3Client client(UpMachine of) {
     return S3Client.builder()
         .endpointOverride(URI.create(of.url()))
         .region(Region.US_EAST_1)
@@ -249,7 +249,7 @@ class LifecycleRulesIT {
     String kept;
     String current;
     String locked;
-    try (LocalCluster today = LocalCluster.up(data);
+    try (UpMachine today = UpMachine.up(data);
         S3Client client = client(today)) {
       client.createBucket(request -> request.bucket("old").objectLockEnabledForBucket(true));
       LifecycleRule[] rules = {old("two", "two/", 1), old("all", "all/", 0)};
@@ -280,7 +280,7 @@ class LifecycleRulesIT {
     FakeClock.forgetLastRun(data);
     Map<String, String> later = new HashMap<>(FakeClock.environment("+3d"));
     later.put("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s");
-    try (LocalCluster then = LocalCluster.up(data, later);
+    try (UpMachine then = UpMachine.up(data, later);
         S3Client client = clientAhead(then, Duration.ofDays(3))) {
       Listings.await(() -> versions(client, "old", "two/a"), List.of(current, kept));
       Listings.await(() -> versions(client, "old", "all/gone"), List.of());
@@ -311,7 +311,7 @@ class LifecycleRulesIT {
   }
 
   /// If the SDK had to correct its clock, every later client of this JVM would begin with that one.
-  private static S3Client clientAhead(LocalCluster cluster, Duration by) {
+  private static S3Client clientAhead(UpMachine cluster, Duration by) {
     Clock ahead = Clock.offset(Clock.systemUTC(), by);
     return new Tenant(cluster.url(), "test")
         .s3Builder("test:tester", Tenant.KEY)

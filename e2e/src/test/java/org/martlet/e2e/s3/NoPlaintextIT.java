@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
@@ -41,7 +41,7 @@ class NoPlaintextIT {
         Map.of(
             "MARTLET_PROXY_SERVER__CLIENT_API__TRUSTED_PROXIES", "127.0.0.1",
             "MARTLET_CLUSTER__LOG__LEVEL", "debug");
-    try (LocalCluster cluster = LocalCluster.up(data, settings);
+    try (UpMachine cluster = UpMachine.up(data, settings);
         S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
       Markers plain = new Markers(s3, cluster.client(), "plain");
       Markers encrypted = new Markers(s3, cluster.client(), "encrypted");

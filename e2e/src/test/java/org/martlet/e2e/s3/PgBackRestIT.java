@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Listings;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.machine.UpMachine;
 
 /// A database whose backups and log pgBackRest keeps through the S3 API. It speaks HTTPS only, and
 /// accepts no address in a certificate.
@@ -49,7 +49,7 @@ class PgBackRestIT {
       Files.setOwner(
           home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
     }
-    try (LocalCluster cluster = LocalCluster.up(work.resolve("data"), "--tls")) {
+    try (UpMachine cluster = UpMachine.up(work.resolve("data"), "--tls")) {
       // Not copied: nobody else may read the cluster's own file.
       Files.writeString(
           home.resolve("server.pem"), Files.readString(work.resolve("data/tls/server.pem")));

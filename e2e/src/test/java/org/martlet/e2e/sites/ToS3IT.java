@@ -22,9 +22,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.migration.Operator;
 import org.martlet.e2e.sources.RealGarage;
 import org.martlet.e2e.sources.RealMinio;
@@ -41,7 +41,7 @@ import software.amazon.awssdk.services.s3.model.ReplicationRule;
 class ToS3IT {
   private final Closer closer = Closer.create();
   private Path work;
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private RealMinio minio;
   private S3Client here;
   private S3Client there;
@@ -49,7 +49,7 @@ class ToS3IT {
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     work = directory;
-    cluster = LocalCluster.up(work.resolve("data"), "--erasure", "2+1");
+    cluster = UpMachine.up(work.resolve("data"), "--erasure", "2+1");
     closer.register(cluster::close);
     here = new Tenant(cluster.url(), "admin").s3("admin:admin", "admin");
     closer.register(here::close);

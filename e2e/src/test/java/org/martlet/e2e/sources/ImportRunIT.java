@@ -31,9 +31,9 @@ import org.martlet.cli.status.JobsCommand;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.FreePorts;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.migration.Operator;
 import org.martlet.jobs.imports.ImportStatus;
 import org.martlet.keymanager.KeyFile;
@@ -67,7 +67,7 @@ class ImportRunIT {
       List.of("a b+c%20", "d-1", "d/1", "gr\u00fc\u00df/\ud83d\udc26");
 
   private Path root;
-  private LocalCluster cluster;
+  private UpMachine cluster;
   private S3Client here;
   private RealMinio minio;
 
@@ -78,7 +78,7 @@ class ImportRunIT {
     Path etc = Files.createDirectories(root.resolve("martlet/etc"));
     KeyFile.create(etc.resolve("test.keys"));
     Files.writeString(etc.resolve("proxy-server.toml"), CONFIG);
-    cluster = LocalCluster.up(etc.getParent());
+    cluster = UpMachine.up(etc.getParent());
     here = new Tenant(cluster.url(), "test").s3();
   }
 
@@ -339,7 +339,7 @@ class ImportRunIT {
       }
       String faster =
           "RATE import/many --objects-per-second 10000 --cluster "
-              + cluster.data().resolve("etc/cluster.toml");
+              + cluster.home().resolve("etc/cluster.toml");
       assertThat(new CommandLine(new JobsCommand()).execute(faster.split(" "))).isZero();
       assertThat(imports("status many --wait")).contains("done 1,200 objects", "problems 0");
       assertThat(etags(here, "many")).isEqualTo(etags(old, "many"));

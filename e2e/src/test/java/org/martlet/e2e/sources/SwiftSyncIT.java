@@ -27,9 +27,9 @@ import org.martlet.common.runtime.Waiting;
 import org.martlet.common.tls.TestAuthority;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.e2e.FreePorts;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import org.martlet.e2e.migration.Operator;
 import org.martlet.keymanager.KeyFile;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -64,7 +64,7 @@ class SwiftSyncIT {
   private Path root;
   private TestAuthority authority;
   private String secureUrl;
-  private LocalCluster martlet;
+  private UpMachine martlet;
   private RealSwift swift;
 
   @BeforeAll
@@ -85,7 +85,7 @@ class SwiftSyncIT {
         ImportRunIT.CONFIG
             + "[tls]\ncertificate = \"%s\"\nkey = \"%s\"\nport = %d\n"
                 .formatted(tls.certificate(), tls.key(), port));
-    martlet = LocalCluster.up(etc.getParent());
+    martlet = UpMachine.up(etc.getParent());
     addRealm(martlet, "world swift=" + swift.url() + "/v1 --allow-http --max-file-size 6MiB");
     addRealm(martlet, "secure martlet=" + secureUrl);
   }
@@ -97,7 +97,7 @@ class SwiftSyncIT {
     }
   }
 
-  private void addRealm(LocalCluster cluster, String line) throws IOException {
+  private void addRealm(UpMachine cluster, String line) throws IOException {
     Path key = Files.writeString(root.resolve("key"), "of the realm\n");
     new Operator(cluster)
         .run(
@@ -333,7 +333,7 @@ class SwiftSyncIT {
 
   @Test
   void aMartletSendsThroughAnotherToSwift() throws IOException {
-    try (LocalCluster first = LocalCluster.up(root.resolve("first"))) {
+    try (UpMachine first = UpMachine.up(root.resolve("first"))) {
       addRealm(first, "secure martlet=" + secureUrl);
       SwiftClient source = first.client();
       create("/chain", source, martlet.client(), swift.client());

@@ -22,10 +22,10 @@ import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.UpMachine;
 import picocli.CommandLine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -39,12 +39,12 @@ class ApplyIT {
   private static final String SECRET = "wJalrXUtnFEMI/K7MDENG+bPxRfiCY";
 
   private Path work;
-  private LocalCluster cluster;
+  private UpMachine cluster;
 
   @BeforeAll
   void start(@TempDir Path directory) {
     work = directory;
-    cluster = LocalCluster.up(work.resolve("data"));
+    cluster = UpMachine.up(work.resolve("data"));
   }
 
   @AfterAll
@@ -54,7 +54,7 @@ class ApplyIT {
 
   private String run(Object command, int exitCode, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--cluster", cluster.data().resolve("etc/cluster.toml").toString()));
+    all.addAll(List.of("--cluster", cluster.home().resolve("etc/cluster.toml").toString()));
     all.addAll(List.of("--auth", cluster.url() + "/auth/v1.0"));
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);

@@ -13,55 +13,58 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.e2e.LocalCluster;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.Tenant;
 
 /// `martlet users` as an operator types it.
 @Tag("operations")
+@ExtendWith(SharedCluster.class)
 class UsersCommandIT {
   @TempDir private Path work;
 
   @Test
-  void anOperatorManagesUsers() throws Exception {
-    try (LocalCluster cluster = LocalCluster.up(work.resolve("data"))) {
-      List<String> made =
-          run(cluster, 0, "create", "photos:ann", "--group", ".admin").lines().toList();
-      assertThat(made.getFirst())
-          .isEqualTo("photos:ann is created; the password is shown only this once:");
-      String key = made.getLast();
-      assertThat(logIn(cluster, "photos:ann", key)).isEqualTo(200);
-      assertThat(run(cluster, 0, "list", "photos")).contains("photos:ann", ".admin", "yes");
+  void anOperatorManagesUsers(Tenant tenant) throws Exception {
+    List<String> made =
+        run(tenant, 0, "create", "photos:ann", "--group", ".admin").lines().toList();
+    assertThat(made.getFirst())
+        .isEqualTo("photos:ann is created; the password is shown only this once:");
+    String key = made.getLast();
+    assertThat(logIn(tenant, "photos:ann", key)).isEqualTo(200);
+    assertThat(run(tenant, 0, "list", "photos")).contains("photos:ann", ".admin", "yes");
 
-      assertThat(run(cluster, 0, "set-groups", "photos:ann", "staff", ".reseller_reader"))
-          .isEqualTo("photos:ann is in .reseller_reader staff\n");
+    assertThat(run(tenant, 0, "set-groups", "photos:ann", "staff", ".reseller_reader"))
+        .isEqualTo("photos:ann is in .reseller_reader staff\n");
 
-      Path chosen = work.resolve("chosen");
-      Files.writeString(chosen, "correct horse\n");
-      assertThat(run(cluster, 0, "new-key", "photos:ann", "--key-file", chosen.toString()))
-          .isEqualTo("photos:ann has a new password\n");
-      assertThat(logIn(cluster, "photos:ann", key)).isEqualTo(401);
-      assertThat(logIn(cluster, "photos:ann", "correct horse")).isEqualTo(200);
+    Path chosen = work.resolve("chosen");
+    Files.writeString(chosen, "correct horse\n");
+    assertThat(run(tenant, 0, "new-key", "photos:ann", "--key-file", chosen.toString()))
+        .isEqualTo("photos:ann has a new password\n");
+    assertThat(logIn(tenant, "photos:ann", key)).isEqualTo(401);
+    assertThat(logIn(tenant, "photos:ann", "correct horse")).isEqualTo(200);
 
-      assertThat(run(cluster, 0, "remove", "photos:ann")).isEqualTo("photos:ann is removed\n");
-      assertThat(logIn(cluster, "photos:ann", "correct horse")).isEqualTo(401);
-      assertThat(run(cluster, 0, "list")).isEqualTo("No users.\n");
+    assertThat(run(tenant, 0, "remove", "photos:ann")).isEqualTo("photos:ann is removed\n");
+    assertThat(logIn(tenant, "photos:ann", "correct horse")).isEqualTo(401);
+    assertThat(run(tenant, 0, "list", "photos")).isEqualTo("No users.\n");
 
-      assertThat(run(cluster, 1, "create", "test:tester"))
-          .isEqualTo(
-              "martlet: test:tester is a user of proxy-server.toml: change that file instead.\n");
-      assertThat(run(cluster, 1, "remove", "photos:ann")).contains("no user photos:ann");
-      assertThat(run(cluster, 2, "reset-password", "photos:ann", "--password-file", "none"))
-          .contains("--password-file none: ");
-    }
+    assertThat(run(tenant, 1, "create", tenant.owner()))
+        .isEqualTo(
+            "martlet: "
+                + tenant.owner()
+                + " is a user of proxy-server.toml: change that file instead.\n");
+    assertThat(run(tenant, 1, "remove", "photos:ann")).contains("no user photos:ann");
+    assertThat(run(tenant, 2, "reset-password", "photos:ann", "--password-file", "none"))
+        .contains("--password-file none: ");
   }
 
-  private String run(LocalCluster cluster, int exitCode, String... arguments) {
+  private String run(Tenant tenant, int exitCode, String... arguments) {
     List<String> command =
         new ArrayList<>(
             List.of(
                 "env",
-                "ST_AUTH=" + cluster.url() + "/auth/v1.0",
+                "ST_AUTH=" + tenant.url() + "/auth/v1.0",
                 "ST_USER=admin:admin",
                 "ST_KEY=admin",
                 MartletProcess.home().resolve("martlet").toString(),
@@ -72,10 +75,10 @@ class UsersCommandIT {
     return finished.output();
   }
 
-  private static int logIn(LocalCluster cluster, String user, String key)
+  private static int logIn(Tenant tenant, String user, String key)
       throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(cluster.url() + "/auth/v1.0"))
+        HttpRequest.newBuilder(URI.create(tenant.url() + "/auth/v1.0"))
             .header("X-Auth-User", user)
             .header("X-Auth-Key", key)
             .build();

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.e2e.Ext4Image;
 
 @Tag("handbook")
-class MachinesIT {
+class HostsIT {
   @Test
   void machinesDoNotKeepTheDiskOfAnotherTestFromComingBack(@TempDir Path work) throws IOException {
-    Optional<String> missing = Machines.missing();
+    Optional<String> missing = Hosts.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
     try (Ext4Image disk =
             Ext4Image.create(work.resolve("disk.img"), work.resolve("disk"), 16 << 20, "defaults");
-        Machines machines = Machines.start(work, List.of())) {
+        Hosts machines = Hosts.start(work, List.of())) {
       disk.cutPower();
       disk.unmount();
       disk.mount();

@@ -18,7 +18,7 @@ import org.martlet.e2e.MartletProcess;
 /// The machines of `machines.sh`: 10.0.0.11 and so on, each with two empty disks.
 ///
 /// They live as long as their first process does, which ends with this one, however it ends.
-final class Machines implements AutoCloseable {
+final class Hosts implements AutoCloseable {
   private static final List<String> PROGRAMS =
       List.of("unshare", "nsenter", "ip", "losetup", "mkfs.ext4", "mkfs.xfs", "setpriv", "curl");
 
@@ -29,7 +29,7 @@ final class Machines implements AutoCloseable {
 
   private final Map<String, String> pids = new HashMap<>();
 
-  private Machines(Process all) {
+  private Hosts(Process all) {
     this.all = all;
   }
 
@@ -57,7 +57,7 @@ final class Machines implements AutoCloseable {
   }
 
   /// @param directory where their files are; on a file system that an overlay can be written to
-  static Machines start(Path directory, List<String> names) throws IOException {
+  static Hosts start(Path directory, List<String> names) throws IOException {
     Path home = MartletProcess.home();
     Path shared = Files.createDirectories(directory.resolve("shared"));
     Files.write(
@@ -81,7 +81,7 @@ final class Machines implements AutoCloseable {
     command.addAll(names);
     synchronized (Ext4Image.UNMOUNTS) {
       Process all = new ProcessBuilder(command).redirectErrorStream(true).start();
-      Machines machines = new Machines(all);
+      Hosts machines = new Hosts(all);
       try {
         machines.awaitReady(directory, names);
       } catch (IOException | RuntimeException e) {

@@ -1,0 +1,46 @@
+package org.martlet.e2e.regions;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.machine.Machine;
+
+/// A machine with two disks that is known by a name, and has a hosts file of its own.
+final class RegionMachine extends Machine {
+  private final String listening;
+
+  RegionMachine(Path root, String host, String listening) {
+    super(root, host, 2);
+    this.listening = listening;
+    // Requests must give up on a region that is cut off.
+    unset(MartletProcess.UNHURRIED);
+    set("MARTLET_REPLICATOR__REPLICATION__BYTES_PER_SECOND_BETWEEN_REGIONS", "4 MiB");
+    // On a busy machine, near disks would be late.
+    set("MARTLET_PROXY_SERVER__OBJECTS__HEDGE_MIN", "1 s");
+    set("MARTLET_PROXY_SERVER__OBJECTS__HEDGE_MAX", "1 s");
+    set("MARTLET_OBJECT_SERVER__SERVER__HOST", listening);
+    set("MARTLET_CONTAINER_SERVER__SERVER__HOST", listening);
+  }
+
+  Path hosts() {
+    return root().resolve("hosts");
+  }
+
+  @Override
+  public String options() {
+    return super.options() + " --listen " + listening;
+  }
+
+  @Override
+  public String url() {
+    return "http://" + listening + ":" + ports().clients();
+  }
+
+  @Override
+  protected List<String> prefix() {
+    String options = MartletProcess.QUICK_START + " -Djdk.net.hosts.file=" + hosts();
+    return Stream.concat(super.prefix().stream(), Stream.of("MARTLET_JVM_OPTS=" + options))
+        .toList();
+  }
+}
