@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.machine.Cluster;
-import org.martlet.e2e.machine.Machine;
 
 /// A machine in each of three regions. For each, the names of the others lead to a [WideLink].
 final class ThreeRegions extends Cluster<RegionMachine> {
@@ -48,7 +47,7 @@ final class ThreeRegions extends Cluster<RegionMachine> {
         links.put(List.of(from, region), link);
         for (int service = 0; service < 3; service++) {
           link.forward(
-              address(from, region), address(region, region), Machine.STORAGE_PORT + service);
+              address(from, region), address(region, region), machine.ports().storage() + service);
         }
       }
     }
