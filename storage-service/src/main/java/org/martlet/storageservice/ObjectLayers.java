@@ -18,7 +18,7 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.classes.ClassedObjects;
 import org.martlet.storageservice.classes.StorageClasses;
 import org.martlet.storageservice.container.SharedMemory;
-import org.martlet.storageservice.digest.Md5Workers;
+import org.martlet.storageservice.digest.Md5Groups;
 import org.martlet.storageservice.large.ContentEncrypter;
 import org.martlet.storageservice.large.DynamicLargeObjects;
 import org.martlet.storageservice.large.LargeObjects;
@@ -126,7 +126,7 @@ public record ObjectLayers(
     DefaultEncryption defaults = new DefaultEncryption(access, keys);
     EncryptingStore store =
         new EncryptingStore(coded, new Seals(keys, new SecureRandom()), defaults, timestamps, heap);
-    Intake intake = new Intake(maxSize, Md5Workers.onOwnThreads());
+    Intake intake = new Intake(maxSize, Md5Groups.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
     RacingWrites racing = new RacingWrites(access, cluster, store, writer, locks);

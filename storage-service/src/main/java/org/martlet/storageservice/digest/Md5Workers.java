@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,7 +21,7 @@ import org.martlet.storageservice.digest.Md5Queue.Run;
 ///
 /// - Bounds: those of [Md5Queue]; a worker for each core.
 /// - Threads: any; the lock guards the queue and is not held while hashing.
-public final class Md5Workers {
+final class Md5Workers {
   private final Executor threads;
   private final int cores;
   private final Supplier<CompletableFuture<Md5Kernel>> trial;
@@ -45,21 +44,13 @@ public final class Md5Workers {
     this.trial = trial;
   }
 
-  /// Its threads start on demand, and end when they are idle.
-  public static Md5Workers onOwnThreads() {
-    Executor threads =
-        Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("md5-", 0).factory());
-    return new Md5Workers(
-        threads, Runtime.getRuntime().availableProcessors(), () -> Md5Trial.start(threads));
-  }
-
-  /// Hashes on the callers' threads, with the JDK's MD5.
-  public static Md5Workers onCallers() {
-    return new Md5Workers(Runnable::run, Integer.MAX_VALUE, CompletableFuture::new);
+  /// How many are open.
+  synchronized int bodies() {
+    return queue.open();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // without a kernel, nothing changes
-  public Md5Stream open() {
+  Md5Stream open() {
     boolean isCrowded;
     Entry entry;
     synchronized (this) {

@@ -12,7 +12,7 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.digest.Md5Workers;
+import org.martlet.storageservice.digest.Md5Groups;
 import org.martlet.storageservice.object.Encrypter.Result;
 import org.martlet.storageservice.seal.Encryption;
 
@@ -22,7 +22,7 @@ public record InPlaceEncrypter(
     CodingStore coded,
     EncryptingStore encrypting,
     DefaultEncryption defaults,
-    Md5Workers hashing,
+    Md5Groups hashing,
     TimestampSource timestamps) {
 
   /// Encrypts the content that a version stands for.

@@ -34,7 +34,7 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.container.Tags;
-import org.martlet.storageservice.digest.Md5Workers;
+import org.martlet.storageservice.digest.Md5Groups;
 
 class ObjectWriterTest {
   private static final String COLOR = "X-Object-Meta-Color";
@@ -147,7 +147,7 @@ class ObjectWriterTest {
   }
 
   private void put(Objects.NewObject object, Body body) throws InterruptedException {
-    try (var content = new Intake(ByteSize.ofMiB(8), Md5Workers.onOwnThreads()).open(body)) {
+    try (var content = new Intake(ByteSize.ofMiB(8), Md5Groups.onOwnThreads()).open(body)) {
       new ReplicatedStore(reader, writer, ObjectConfig.defaults(), heap)
           .put(target, object, content);
     }

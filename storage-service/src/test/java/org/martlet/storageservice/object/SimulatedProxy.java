@@ -24,7 +24,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.SharedMemory;
-import org.martlet.storageservice.digest.Md5Workers;
+import org.martlet.storageservice.digest.Md5Groups;
 import org.martlet.storageservice.object.Objects.NewObject;
 
 /// A proxy's real reader and writer, in simulated time and with a clock of its own.
@@ -94,7 +94,7 @@ final class SimulatedProxy {
     NewObject object =
         new NewObject(Headers.of(RegisterDevices.NOTE, content), Optional.empty(), false);
     Body body = Body.of(content.getBytes(StandardCharsets.UTF_8));
-    try (var sent = new Intake(ByteSize.ofMiB(1), Md5Workers.onCallers()).open(body)) {
+    try (var sent = new Intake(ByteSize.ofMiB(1), Md5Groups.onCallers()).open(body)) {
       new ReplicatedStore(reader, writer(), CONFIG, new SharedMemory(1 << 30))
           .put(target, object.onlyIf(condition), sent);
     }
