@@ -23,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpFault;
@@ -37,6 +38,8 @@ final class EndpointPool {
   /// With a connection for each of their loops, large machines would use up those of a server.
   static final int FEW_IDLE = 4;
 
+  private static final int MOST_LINKS = 8;
+
   /// Of a name outside the cluster. They share the time for a connection.
   private static final int ADDRESSES = 3;
 
@@ -50,7 +53,7 @@ final class EndpointPool {
   private final ArrayDeque<ClientConnection> idle = new ArrayDeque<>();
   private final ArrayDeque<ClientCall> waiting = new ArrayDeque<>();
   private final Set<ClientConnection> connections = new HashSet<>();
-  private final LinkPlace link;
+  private final List<LinkPlace> links;
   private int open;
   private boolean closed;
 
@@ -58,11 +61,14 @@ final class EndpointPool {
     this.endpoint = endpoint;
     this.hop = client.gateway().map(Gateway::address).orElse(endpoint);
     this.client = client;
-    this.link = new LinkPlace(this);
+    int places = Math.clamp(client.loops().count() / 2, 1, MOST_LINKS);
+    this.links = Stream.generate(() -> new LinkPlace(this)).limit(places).toList();
   }
 
-  LinkPlace link() {
-    return link;
+  /// One event loop at each end does all the work of a link, so a large machine has several. All
+  /// requests for a device take the same: its window is then the same on any machine.
+  LinkPlace link(String lane) {
+    return links.get(Math.floorMod(lane.hashCode(), links.size()));
   }
 
   Endpoint endpoint() {
@@ -141,7 +147,7 @@ final class EndpointPool {
   }
 
   boolean isConnected() {
-    if (link.isReady()) {
+    if (links.stream().anyMatch(LinkPlace::isReady)) {
       return true;
     }
     lock.lock();
@@ -233,7 +239,7 @@ final class EndpointPool {
     } finally {
       lock.unlock();
     }
-    link.close();
+    links.forEach(LinkPlace::close);
     for (ClientCall call : refused) {
       call.fail(Refusal.CLOSED.fault(endpoint));
     }

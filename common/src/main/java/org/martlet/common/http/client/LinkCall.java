@@ -63,6 +63,10 @@ final class LinkCall implements HttpClient.Call {
 
   /// The first segment of the path, which is a device.
   String lane() {
+    return laneOf(request);
+  }
+
+  static String laneOf(Request request) {
     int end = request.target().indexOf('/', 1);
     return end < 0 ? request.target() : request.target().substring(0, end);
   }

@@ -9,7 +9,7 @@ import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.link.LinkUpgrade;
 import org.martlet.common.http.wire.Connection;
 
-/// The link to one server, if there is one. It is made on the side, of a connection of the pool: no
+/// A link to one server, if there is one. It is made on the side, of a connection of the pool: no
 /// request waits for it, and only HTTP reports why a server cannot be reached.
 ///
 /// - Threads: any.

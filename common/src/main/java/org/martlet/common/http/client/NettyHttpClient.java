@@ -61,7 +61,9 @@ public final class NettyHttpClient implements HttpClient {
   public Call exchange(Endpoint to, Request request, Timeouts timeouts, PeerKey key) {
     checkLine(request);
     Optional<ClientLink> link =
-        LinkCall.suits(request) ? state.pool(to).link().link(key, timeouts) : Optional.empty();
+        LinkCall.suits(request)
+            ? state.pool(to).link(LinkCall.laneOf(request)).link(key, timeouts)
+            : Optional.empty();
     if (link.isEmpty()) {
       return HttpClient.super.exchange(to, request, timeouts, key);
     }

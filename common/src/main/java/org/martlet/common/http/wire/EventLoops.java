@@ -1,5 +1,6 @@
 package org.martlet.common.http.wire;
 
+import com.google.common.collect.Iterables;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.buffer.ByteBufAllocator;
@@ -112,6 +113,11 @@ public final class EventLoops implements AutoCloseable {
         .description("bytes of direct memory that the buffer pools have allocated")
         .baseUnit("bytes")
         .register(registry);
+  }
+
+  /// How many loops [#group] has.
+  public int count() {
+    return Iterables.size(group);
   }
 
   public EventLoopGroup group() {

@@ -14,15 +14,18 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
@@ -34,8 +37,11 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.http.client.HttpClientConfig;
+import org.martlet.common.http.client.NettyHttpClient;
 import org.martlet.common.http.server.Loopback;
 import org.martlet.common.http.server.ServerTimeouts;
+import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
@@ -133,6 +139,36 @@ class LinkIT {
   private void awaitLink() {
     both.server().acceptLinks(serverKey, host -> true);
     await("a link", () -> way(call("/d/o")).equals("link"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "8, 4"})
+  void aLargerMachineSpreadsTheDevicesOverMoreLinks(int processors, int links) throws Exception {
+    awaitLink();
+    Set<String> connections = new HashSet<>();
+    try (EventLoops loops = EventLoops.start(processors);
+        HttpClient client = new NettyHttpClient(loops, HttpClientConfig.DEFAULT)) {
+      for (int device = 1; device <= 8; device++) {
+        String target = "/d" + device + "/o";
+        await(
+            "a link for " + target,
+            () -> {
+              Request request = Request.withoutBody("GET", target, new Headers());
+              Response response =
+                  get(
+                      client
+                          .exchange(both.endpoint(), request, Loopback.PATIENT, clientKey)
+                          .response());
+              read(response.body());
+              boolean isLinked = response.headers().getOr("Way", "").equals("link");
+              if (isLinked) {
+                connections.add(response.headers().getOr("From", ""));
+              }
+              return isLinked;
+            });
+      }
+    }
+    assertThat(connections).hasSize(links);
   }
 
   @Test
