@@ -27,6 +27,9 @@ final class MirrorSender extends DeviceService<DeviceQueues> {
       "each mirror has its own, as the job mirror/ACCOUNT/BUCKET/ID/send";
   private static final Duration INTERVAL = Duration.ofMillis(250);
 
+  /// Until a first change waits here: most clusters have no mirror.
+  private static final Duration UNUSED_INTERVAL = Duration.ofSeconds(2);
+
   /// The entries in memory: of all mirrors, and the least and most of one.
   private static final int ROOM = 8192;
 
@@ -40,6 +43,8 @@ final class MirrorSender extends DeviceService<DeviceQueues> {
   private final Map<QueueId, Feed> feeds = new HashMap<>();
   private final Map<QueueId, Map<LocalDevice<DeviceQueues>, MirrorQueues.Backlog>> found =
       new HashMap<>();
+
+  private boolean isUsed;
 
   /// @param threads ends with the service
   MirrorSender(
@@ -80,6 +85,7 @@ final class MirrorSender extends DeviceService<DeviceQueues> {
     int room = Math.clamp(ROOM / (feeds.size() + 1), LEAST_ROOM, MOST_ROOM);
     feeds.forEach((queue, feed) -> feed.wake(found.getOrDefault(queue, Map.of()), room));
     feeds.values().removeIf(Feed::isOver);
+    isUsed |= !found.isEmpty();
     found.clear();
     Map<RemoteLoad, List<MirrorQueues.Backlog>> shown = new HashMap<>();
     for (Feed feed : feeds.values()) {
@@ -101,7 +107,7 @@ final class MirrorSender extends DeviceService<DeviceQueues> {
   /// A look at many queues takes longer, and is rarer.
   @Override
   public Duration untilNext() {
-    return INTERVAL.plusMillis(feeds.size() / 2);
+    return isUsed ? INTERVAL.plusMillis(feeds.size() / 2) : UNUSED_INTERVAL;
   }
 
   @Override

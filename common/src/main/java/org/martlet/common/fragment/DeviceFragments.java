@@ -96,4 +96,10 @@ public interface DeviceFragments {
 
   /// Removes and returns the oldest hints, of all policies.
   List<FragmentHint> takeHints(int limit) throws ReplicaFault;
+
+  /// Whether it is certain that no hint has come since [#takeHints] last found none. Does not
+  /// block.
+  default boolean hasNoNewHints(int limit) {
+    return false;
+  }
 }

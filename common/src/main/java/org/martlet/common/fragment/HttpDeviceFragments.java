@@ -253,9 +253,18 @@ public final class HttpDeviceFragments implements DeviceFragments {
     return calls.poll(
         PolledQueue.FRAGMENT_HINTS,
         "POST",
-        FragmentRequests.PREFIX + "hints?limit=" + limit,
+        hints(limit),
         Math.toIntExact(FragmentLists.HINTS.bytes(limit)),
         answer -> FragmentLists.HINTS.decode(answer.body(), limit));
+  }
+
+  @Override
+  public boolean hasNoNewHints(int limit) {
+    return calls.isUnchanged(PolledQueue.FRAGMENT_HINTS, hints(limit));
+  }
+
+  private static String hints(int limit) {
+    return FragmentRequests.PREFIX + "hints?limit=" + limit;
   }
 
   private <T> List<T> items(Request request, ItemList<T> form, int limit) throws ReplicaFault {

@@ -137,6 +137,11 @@ public final class DeviceCalls {
     return decode(polled.or(queue, pathAndQuery, call), decoder);
   }
 
+  /// Whether [#poll] would give its last answer again, without a request. Does not block.
+  public boolean isUnchanged(PolledQueue queue, String pathAndQuery) {
+    return polled.isCurrent(queue, pathAndQuery);
+  }
+
   /// The answer to a request without a body, with any status. The caller reads the body of the
   /// answer.
   public Response get(String pathAndQuery) throws ReplicaFault {

@@ -44,6 +44,11 @@ final class LastAnswers {
     return answer;
   }
 
+  boolean isCurrent(PolledQueue queue, String target) {
+    Kept last = find(target);
+    return last != null && changes.of(queue).equals(OptionalLong.of(last.changes()));
+  }
+
   private synchronized @Nullable Kept find(String target) {
     return byTarget.get(target);
   }

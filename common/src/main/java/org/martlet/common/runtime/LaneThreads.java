@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class LaneThreads {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceLane.class);
 
+  /// A thread ends after so long without work.
+  private static final Duration IDLE = Duration.ofSeconds(10);
+
   private record Waiting(long sinceNanos, Runnable work, Runnable refuse) {}
 
   private final String name;
@@ -117,8 +120,19 @@ final class LaneThreads {
     }
   }
 
-  /// The next piece of work; null when closed and nothing is left.
+  /// The caller holds the lock. An interrupt is dropped: it would close the files of the next task.
+  @SuppressWarnings("WaitNotInLoop") // the caller has the loop
+  private boolean awaitsInVain() {
+    try {
+      return changed.awaitNanos(IDLE.toNanos()) <= 0;
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  /// The next piece of work; null when the thread is to end.
   private @Nullable Runnable take() {
+    boolean hasIdled = false;
     lock.lock();
     try {
       while (true) {
@@ -133,7 +147,11 @@ final class LaneThreads {
         if (closed) {
           return null;
         }
-        changed.awaitUninterruptibly();
+        if (hasIdled) {
+          threads.remove(Thread.currentThread());
+          return null;
+        }
+        hasIdled = awaitsInVain();
       }
     } finally {
       lock.unlock();

@@ -1,13 +1,16 @@
 package org.martlet.common.runtime;
 
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
-/// Makes timers for the path of requests.
+/// Timers that wake their threads seldom.
 public final class Timers {
   private static final int IDLE_SECONDS = 10;
 
@@ -27,6 +30,20 @@ public final class Timers {
     timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     timer.allowCoreThreadTimeOut(true);
     return timer;
+  }
+
+  /// Runs a task again and again, each time after the pause that it returns, until the timer is
+  /// shut down. So it can be rare while there is nothing to watch.
+  ///
+  /// @param task must not throw
+  @SuppressWarnings("FutureReturnValueIgnored") // the task reports its own failures
+  public static void repeat(
+      ScheduledExecutorService timer, Duration first, Supplier<Duration> task) {
+    try {
+      timer.schedule(() -> repeat(timer, task.get(), task), first.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException shutDown) {
+      // That is its end.
+    }
   }
 
   private static final class SeldomWoken extends ScheduledThreadPoolExecutor {

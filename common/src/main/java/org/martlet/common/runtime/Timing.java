@@ -22,6 +22,7 @@ public interface Timing extends InstantSource, Sleeper {
 
   /// Real time, but for the wall clock.
   static Timing of(InstantSource clock) {
+    RestingLoops loops = new RestingLoops(Duration.ofSeconds(1));
     return new Timing() {
       @Override
       public Instant instant() {
@@ -45,7 +46,7 @@ public interface Timing extends InstantSource, Sleeper {
 
       @Override
       public LoopTimer timer(String loop) {
-        return LoopTimer.system();
+        return loops.timer();
       }
     };
   }

@@ -21,6 +21,7 @@ import org.slf4j.LoggerFactory;
 /// - Threads: one for each of its [#loops]; any may call the rest.
 public final class FragmentRepair implements FragmentWork {
   private static final Logger LOG = LoggerFactory.getLogger(FragmentRepair.class);
+  private static final String HINTS = "hints";
   private static final Duration POLL = Duration.ofSeconds(1);
 
   private final RepairedDevice device;
@@ -38,9 +39,21 @@ public final class FragmentRepair implements FragmentWork {
   @Override
   public Map<String, Supplier<Duration>> loops() {
     Map<String, Supplier<Duration>> loops = new LinkedHashMap<>();
-    passes.forEach(each -> loops.put("pass-" + each.site().bodies().space(), each::step));
-    loops.put("hints", this::followHints);
+    passes.forEach(each -> loops.put(nameOf(each), each::step));
+    loops.put(HINTS, this::followHints);
     return loops;
+  }
+
+  private static String nameOf(Passes passes) {
+    return "pass-" + passes.site().bodies().space();
+  }
+
+  @Override
+  public boolean hasWork(String loop) {
+    return loop.equals(HINTS)
+        ? hints.stream().anyMatch(Hints::anyWait)
+            || !device.fragments().hasNoNewHints(FragmentLists.MAX_ITEMS)
+        : passes.stream().anyMatch(each -> each.isDue() && nameOf(each).equals(loop));
   }
 
   private Duration followHints() {

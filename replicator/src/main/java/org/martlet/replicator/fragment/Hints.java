@@ -51,6 +51,10 @@ final class Hints {
     }
   }
 
+  boolean anyWait() {
+    return !waiting.isEmpty();
+  }
+
   void tryDue() throws LocalFault {
     List<FragmentHint> due = takeDue();
     if (due.isEmpty()) {

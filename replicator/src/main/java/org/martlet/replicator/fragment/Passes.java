@@ -64,27 +64,44 @@ final class Passes {
     wanted = true;
   }
 
+  /// Whether a [#step] would make a pass.
+  boolean isDue() {
+    return hasNews(site.bodies().rings().current(), site.health().recoveries()) || isTime();
+  }
+
+  private boolean hasNews(Ring ring, long recoveries) {
+    return wanted || ring != lastRing || recoveries != seenRecoveries;
+  }
+
+  private boolean isTime() {
+    return site.node().rounds().haveTurnedSince(lastPass)
+        || (isHurried() && site.hasPassed(pause, lastPass));
+  }
+
+  private boolean isHurried() {
+    return pause.compareTo(site.node().interval()) < 0;
+  }
+
   /// Does what is due now.
   ///
   /// @return when to call again
   Duration step() {
     Ring ring = site.bodies().rings().current();
-    long recoveries = site.health().recoveredSince(seenRecoveries).mark();
+    long recoveries = site.health().recoveries();
     Duration interval = site.node().interval();
-    boolean hasNews = wanted || ring != lastRing || recoveries != seenRecoveries;
-    boolean isHurried = pause.compareTo(interval) < 0;
+    boolean hasNews = hasNews(ring, recoveries);
     if (hasNews) {
       wanted = false;
       retry = LOOK;
       asksEverywhere = true;
-    } else if (!site.node().rounds().haveTurnedSince(lastPass)
-        && !(isHurried && site.hasPassed(pause, lastPass))) {
+    } else if (!isTime()) {
       return LOOK;
     }
     lastRing = ring;
     seenRecoveries = recoveries;
     lastPass = site.now();
-    FragmentPass.End end = pass(ring, hasNews || isHurried || isNew(ring) ? Routine.NONE : routine);
+    FragmentPass.End end =
+        pass(ring, hasNews || isHurried() || isNew(ring) ? Routine.NONE : routine);
     pause =
         switch (end) {
           case CUT -> Duration.ZERO;

@@ -37,17 +37,24 @@ public record PassPlan(List<PassStep> steps) {
   /// @param held the partitions of which it has data
   /// @throws IllegalArgumentException if a held partition is not one of the ring's
   public static PassPlan of(Ring ring, DeviceId self, Collection<PartitionId> held) {
+    return of(ring, self, held, comparisons(ring, self));
+  }
+
+  /// The same with the [#comparisons] of an earlier pass by that ring.
+  public static PassPlan of(
+      Ring ring, DeviceId self, Collection<PartitionId> held, List<PassStep.Compare> comparisons) {
     List<PassStep> steps = new ArrayList<>();
     for (PartitionId partition : new TreeSet<>(held)) {
       if (!ring.isPrimary(partition, self)) {
         steps.add(new PassStep.GiveAway(partition, ring.primaries(partition)));
       }
     }
-    steps.addAll(comparisons(ring, self));
+    steps.addAll(comparisons);
     return new PassPlan(steps);
   }
 
-  private static List<PassStep.Compare> comparisons(Ring ring, DeviceId self) {
+  /// The steps that follow from the ring alone. They take a look at each of its partitions.
+  public static List<PassStep.Compare> comparisons(Ring ring, DeviceId self) {
     Map<RingDevice, List<PartitionId>> shared = new TreeMap<>(Comparator.comparing(RingDevice::id));
     for (int part = 0; part < ring.partitionCount(); part++) {
       PartitionId partition = new PartitionId(part);

@@ -28,6 +28,10 @@ final class CatchUp {
     this.workers = workers;
   }
 
+  boolean hasWork() {
+    return !left.isEmpty() || worker.health().recoveries() != seenRecoveries;
+  }
+
   /// Handles the devices that came back since the last call.
   ///
   /// @return when to call again

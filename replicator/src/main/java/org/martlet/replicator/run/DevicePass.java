@@ -66,13 +66,15 @@ final class DevicePass {
       Map<PartitionId, Stuck> stuck,
       Set<String> comparing,
       NearerSources nearer,
-      RestingPartitions resting) {
+      RestingPartitions resting,
+      PassPlans plans) {
     Shared() {
       this(
           new ConcurrentHashMap<>(),
           ConcurrentHashMap.newKeySet(),
           new NearerSources(),
-          new RestingPartitions());
+          new RestingPartitions(),
+          new PassPlans());
     }
   }
 
@@ -110,6 +112,7 @@ final class DevicePass {
   private final Set<String> comparing;
   private final NearerSources nearer;
   private final RestingPartitions resting;
+  private final PassPlans plans;
   private final NodeWorkers nodeWorkers;
   private final InstantSource clock;
 
@@ -143,6 +146,7 @@ final class DevicePass {
     this.comparing = shared.comparing;
     this.nearer = shared.nearer;
     this.resting = shared.resting;
+    this.plans = shared.plans;
     this.nodeWorkers = nodeWorkers;
     this.clock = clock;
   }
@@ -153,7 +157,7 @@ final class DevicePass {
   /// @return whether every peer was reached
   boolean run(boolean reclaim, Routine routine) throws LocalFault {
     Set<PartitionId> held = held(routine.look(pass.ring()));
-    PassPlan plan = PassPlan.of(pass.ring(), pass.self(), held);
+    PassPlan plan = plans.of(pass.ring(), pass.self(), held);
     stuck.keySet().retainAll(held);
     giveAway(plan, step -> true);
     // Once all have settled, the previous rings go, which tell what copies are needed.
@@ -225,7 +229,7 @@ final class DevicePass {
   ///
   /// @return labels of the peers that it left out, because another pass was comparing with them
   Set<String> runFor(Predicate<RingDevice> peers) throws LocalFault {
-    PassPlan plan = PassPlan.of(pass.ring(), pass.self(), roots().keySet());
+    PassPlan plan = plans.of(pass.ring(), pass.self(), roots().keySet());
     giveAway(plan, step -> step.primaries().stream().anyMatch(peers));
     compare(plan, step -> peers.test(step.peer()), PassStep.Compare::shared);
     return Set.copyOf(leftToOthers);

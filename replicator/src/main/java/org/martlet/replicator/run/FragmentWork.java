@@ -37,6 +37,9 @@ public interface FragmentWork {
   /// Steps by name, each for a thread of its own. A step returns when to repeat it.
   Map<String, Supplier<Duration>> loops();
 
+  /// False if a step of that loop would do nothing now. Does not block.
+  boolean hasWork(String loop);
+
   /// One for each space.
   List<HoldingStatus> passes(Budget.Waiting waiting);
 

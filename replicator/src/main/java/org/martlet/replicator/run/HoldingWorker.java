@@ -134,6 +134,10 @@ final class HoldingWorker {
     return awaitsVote() ? VOTE_PAUSE : LOOK;
   }
 
+  boolean hasWork() {
+    return awaitsVote() || isDue(holding.ring().get());
+  }
+
   private boolean mayLackSome() {
     return !progress.knowsAll();
   }

@@ -39,7 +39,19 @@ final class LookPlan {
 
   private final Map<Space, OfSpace> spaces = new HashMap<>();
   private final Map<Endpoint, List<RootQuestion>> requests = new LinkedHashMap<>();
+
+  /// What the plan follows from, besides the rings.
+  private final Map<Rounds.Member, Circumstances> basis = new HashMap<>();
+
   private long partitions;
+
+  private record Circumstances(Optional<DeviceId> id, List<RingDevice> down) {
+    static Circumstances of(Rounds.Member member, Ring ring) {
+      return new Circumstances(
+          ring.devices().stream().filter(member.isThis()).findFirst().map(RingDevice::id),
+          ring.devices().stream().filter(member.isUp().negate()).toList());
+    }
+  }
 
   private LookPlan() {}
 
@@ -58,6 +70,19 @@ final class LookPlan {
     return requests;
   }
 
+  /// Whether a new plan for these members would be the same.
+  boolean isStillFor(List<Rounds.Member> members) {
+    return basis.size() == members.size() && members.stream().allMatch(this::isStillFor);
+  }
+
+  private boolean isStillFor(Rounds.Member member) {
+    Ring ring = member.ring().get();
+    OfSpace space = spaces.get(member.space());
+    return space != null
+        && space.ring() == ring
+        && Circumstances.of(member, ring).equals(basis.get(member));
+  }
+
   /// Empty unless the questions cover all that the member shares by this ring.
   Optional<OfSpace> of(Rounds.Member member, Ring ring) {
     return Optional.ofNullable(spaces.get(member.space()))
@@ -66,11 +91,10 @@ final class LookPlan {
 
   private void add(Space space, List<Rounds.Member> members, Endpoint ownServer) {
     Ring ring = members.getFirst().ring().get();
-    Map<Rounds.Member, Optional<DeviceId>> ids =
-        Maps.toMap(
-            members,
-            member ->
-                ring.devices().stream().filter(member.isThis()).findFirst().map(RingDevice::id));
+    Map<Rounds.Member, Circumstances> now = Maps.toMap(members, one -> Circumstances.of(one, ring));
+    basis.putAll(now);
+    Map<Rounds.Member, Optional<DeviceId>> ids = Maps.transformValues(now, Circumstances::id);
+    Set<RingDevice> down = Set.copyOf(now.values().iterator().next().down());
     Set<DeviceId> local =
         ids.values().stream().flatMap(Optional::stream).collect(Collectors.toSet());
     ListMultimap<DeviceId, Integer> shared = shared(ring, local);
@@ -88,7 +112,7 @@ final class LookPlan {
                     }));
     for (RingDevice peer : ring.devices()) {
       List<Integer> some = shared.get(peer.id());
-      if (!some.isEmpty() && !local.contains(peer.id()) && members.getFirst().isUp().test(peer)) {
+      if (!some.isEmpty() && !local.contains(peer.id()) && !down.contains(peer)) {
         Endpoint server = new Endpoint(peer.replicationIp(), peer.replicationPort());
         ask(server, question(space, ring, peer.device(), some), some.size())
             .ifPresent(one -> asked.primaries().put(peer.id(), one));

@@ -164,6 +164,15 @@ public final class PeerHealth {
         });
   }
 
+  synchronized boolean anyIsDown() {
+    return records.values().stream().anyMatch(record -> record.down);
+  }
+
+  /// The mark that [#recoveredSince] would give.
+  public synchronized long recoveries() {
+    return recoveries;
+  }
+
   /// The devices that came back since a mark; begin with 0.
   public synchronized Recovered recoveredSince(long mark) {
     TreeSet<String> labels = new TreeSet<>();

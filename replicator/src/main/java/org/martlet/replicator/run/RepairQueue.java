@@ -81,6 +81,10 @@ public final class RepairQueue {
         device, queued, done.get(), droppedHere.get() + droppedThere, lost.get());
   }
 
+  boolean hasWork() {
+    return !waiting.isEmpty() || !source.hasNoNews(lastRead, PAGE);
+  }
+
   /// Reads new repairs, and tries those that are due.
   ///
   /// @return when to call again

@@ -13,16 +13,34 @@ public interface RepairSource {
   /// @param limit how many at most
   Repairs repairs(long after, int limit) throws ReplicaFault;
 
+  /// Whether it is certain that [#repairs] would answer as it has done before. Does not block.
+  default boolean hasNoNews(long after, int limit) {
+    return false;
+  }
+
   /// Asks a device over HTTP.
   ///
   /// - Source: docs/internals/protocol/replication.md.
   static RepairSource over(DeviceCalls calls) {
-    return (after, limit) ->
-        calls.poll(
+    return new RepairSource() {
+      @Override
+      public Repairs repairs(long after, int limit) throws ReplicaFault {
+        return calls.poll(
             PolledQueue.REPAIRS,
             "GET",
-            "/replication/repairs?after=" + after + "&limit=" + limit,
+            target(after, limit),
             1 << 20,
             answer -> answer.json(Repairs.class));
+      }
+
+      @Override
+      public boolean hasNoNews(long after, int limit) {
+        return calls.isUnchanged(PolledQueue.REPAIRS, target(after, limit));
+      }
+    };
+  }
+
+  private static String target(long after, int limit) {
+    return "/replication/repairs?after=" + after + "&limit=" + limit;
   }
 }

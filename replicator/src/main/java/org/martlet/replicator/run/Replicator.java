@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,7 +62,8 @@ public final class Replicator implements AutoCloseable {
   /// Work that is repeated.
   ///
   /// @param step says when to repeat it
-  record Loop(String name, Supplier<Duration> step) {}
+  /// @param hasWork false if a step would do nothing now
+  record Loop(String name, Supplier<Duration> step, BooleanSupplier hasWork) {}
 
   /// Begins without devices.
   ///
@@ -119,8 +121,8 @@ public final class Replicator implements AutoCloseable {
       this.device = device;
     }
 
-    private void start(String name, Supplier<Duration> step) {
-      threads.loops().apply(new Loop(name, step)).ifPresent(running::add);
+    private void start(String name, Supplier<Duration> step, BooleanSupplier hasWork) {
+      threads.loops().apply(new Loop(name, step, hasWork)).ifPresent(running::add);
     }
 
     /// Ends the work, and waits for its requests; can be repeated. Before it has ended, no other
@@ -159,15 +161,16 @@ public final class Replicator implements AutoCloseable {
               () -> work.stopped || budget.isStopped());
       work.workers.add(worker);
       String what = holding.space() + "-" + device;
-      work.start("pass-" + what, worker::step);
-      work.start("catch-up-" + what, new CatchUp(worker, nodeWorkers.catchUps())::step);
+      work.start("pass-" + what, worker::step, worker::hasWork);
+      CatchUp catchUp = new CatchUp(worker, nodeWorkers.catchUps());
+      work.start("catch-up-" + what, catchUp::step, catchUp::hasWork);
       meters.register(holding.space(), device);
     }
     if (repairs.isPresent()) {
       RepairQueue queue =
           new RepairQueue(device, repairs.get(), work.workers, nodeWorkers.repairs(), clock);
       work.queues.add(queue);
-      work.start("repair-" + device, queue::step);
+      work.start("repair-" + device, queue::step, queue::hasWork);
       meters.registerRepairs(device);
     }
     fragments.ifPresent(factory -> repairFragments(work, factory));
@@ -186,7 +189,10 @@ public final class Replicator implements AutoCloseable {
                 rounds,
                 () -> work.stopped || budget.isStopped()));
     work.fragments.add(repair);
-    repair.loops().forEach((name, step) -> work.start(name + "-" + work.device, step));
+    repair
+        .loops()
+        .forEach(
+            (name, step) -> work.start(name + "-" + work.device, step, () -> repair.hasWork(name)));
     repair.status().forEach(status -> meters.registerFragments(status.space(), work.device));
   }
 
@@ -196,7 +202,10 @@ public final class Replicator implements AutoCloseable {
         name -> {
           PeerHealth health = new PeerHealth(clock, config.interval());
           Prober prober = new Prober(ring, probe, health, threads.probes());
-          threads.loops().apply(new Loop("probe-" + name, prober::step)).ifPresent(probers::add);
+          threads
+              .loops()
+              .apply(new Loop("probe-" + name, prober::step, health::anyIsDown))
+              .ifPresent(probers::add);
           return health;
         });
   }
@@ -228,7 +237,7 @@ public final class Replicator implements AutoCloseable {
         pause = Duration.ofSeconds(10);
       }
       try {
-        timer.await(pause);
+        timer.awaitWork(pause, loop.hasWork());
       } catch (InterruptedException e) {
         return;
       }

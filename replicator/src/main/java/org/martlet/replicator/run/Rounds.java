@@ -44,6 +44,7 @@ public final class Rounds {
   private final Instant start;
   private final List<Member> members = new ArrayList<>();
   private long joined;
+  private @Nullable LookPlan plan;
   private @Nullable Look last;
   private Instant lookedAt;
 
@@ -90,7 +91,10 @@ public final class Rounds {
         return last;
       }
       members.removeIf(member -> member.hasLeft().getAsBoolean());
-      look = new Look(LookPlan.of(members, servers::own), servers, executor);
+      if (plan == null || !plan.isStillFor(members)) {
+        plan = LookPlan.of(members, servers::own);
+      }
+      look = new Look(plan, servers, executor);
       last = look;
       lookedAt = now;
     }
