@@ -51,7 +51,8 @@ import org.slf4j.LoggerFactory;
 /// replica with that number modulo the number of replicas, by the ring at the time of sending. If
 /// that replica is on the same device, it takes the row directly ([OwnListings]).
 ///
-/// - Threads: any may call [#send]; one thread of its own makes batches and handles answers.
+/// - Threads: any may call [#send]. Its own make batches and handle answers: one for every four
+///   processors, and one at a time for a container device.
 public final class Outbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
   private static final int UNKNOWN_CONTAINERS = 10_000;
@@ -76,10 +77,12 @@ public final class Outbox implements AutoCloseable {
   /// A device has one sender for [SlowContainers], and one for all others.
   private record Line(ContainerNode node, boolean isSlow) {}
 
-  /// The single thread. It logs exceptions of its tasks, and stops the process if necessary.
-  private static final class OutboxThread extends ScheduledThreadPoolExecutor {
-    OutboxThread() {
-      super(1, Thread.ofPlatform().daemon().name("object-outbox").factory());
+  /// They log exceptions of their tasks, and stop the process if necessary.
+  private static final class OutboxThreads extends ScheduledThreadPoolExecutor {
+    OutboxThreads(int processors) {
+      super(
+          Math.clamp(processors / 4, 1, 16),
+          Thread.ofPlatform().daemon().name("object-outbox").factory());
     }
 
     @Override
@@ -98,7 +101,7 @@ public final class Outbox implements AutoCloseable {
   private final SlowContainers slow;
   private final ContainerSender.Transport transport;
   private final InstantSource clock;
-  private final ScheduledExecutorService thread;
+  private final ScheduledExecutorService threads;
   private final ScheduledExecutorService timeouts = Timers.forTimeouts("outbox-timeouts");
   private final Map<Line, ContainerSender> senders = new ConcurrentHashMap<>();
   private final Map<InFlight, Delivery> inFlight = new ConcurrentHashMap<>();
@@ -118,8 +121,10 @@ public final class Outbox implements AutoCloseable {
   private final Counter givenUp;
   private final ThrottledLog faults;
 
+  /// @param processors of the machine
   public Outbox(
       OutboxConfig config,
+      int processors,
       ContainerRing ring,
       OwnListings own,
       HttpClient client,
@@ -133,9 +138,9 @@ public final class Outbox implements AutoCloseable {
     this.transport = slow.watching(new UpdateTransport(client, signature, config.timeouts()));
     this.clock = clock;
     this.metrics = metrics;
-    ScheduledThreadPoolExecutor executor = new OutboxThread();
+    ScheduledThreadPoolExecutor executor = new OutboxThreads(processors);
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    this.thread = executor;
+    this.threads = executor;
     this.unknown =
         CacheBuilder.newBuilder()
             .maximumSize(UNKNOWN_CONTAINERS)
@@ -162,7 +167,7 @@ public final class Outbox implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // the thread logs a failure
   private void startProbes() {
     long pause = Math.max(1, config.probeInterval().toMillis());
-    thread.scheduleWithFixedDelay(
+    threads.scheduleWithFixedDelay(
         () -> senders.values().forEach(ContainerSender::probe),
         pause,
         pause,
@@ -171,7 +176,7 @@ public final class Outbox implements AutoCloseable {
 
   /// Starts to send the delayed updates of a device.
   public void attach(OutboxDevice device) {
-    Backlog backlog = new Backlog(device, this, config.interval(), thread, clock);
+    Backlog backlog = new Backlog(device, this, config.interval(), threads, clock);
     backlog.register(metrics);
     backlogs.put(device.name(), backlog);
     backlog.start();
@@ -337,7 +342,7 @@ public final class Outbox implements AutoCloseable {
         new Line(node, slow.contains(delivery.container())),
         key ->
             new ContainerSender(
-                node, config, transport, thread, clock, this::delivered, this::hurry));
+                node, config, transport, threads, clock, this::delivered, this::hurry));
   }
 
   private void hurry() {
@@ -446,6 +451,6 @@ public final class Outbox implements AutoCloseable {
   @Override
   public void close() {
     backlogs.values().forEach(Backlog::stop);
-    thread.shutdown();
+    threads.shutdown();
   }
 }

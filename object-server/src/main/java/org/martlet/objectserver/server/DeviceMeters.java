@@ -194,8 +194,11 @@ final class DeviceMeters {
   /// Adds the meters of the policies that the cluster has got since the last call. One thread.
   void followPolicies(Collection<Device> devices) {
     List<StoragePolicy> all = policies.all();
-    devices.forEach(device -> registerContent(device, all.subList(registeredPolicies, all.size())));
-    registeredPolicies = all.size();
+    if (all.size() > registeredPolicies) {
+      devices.forEach(
+          device -> registerContent(device, all.subList(registeredPolicies, all.size())));
+      registeredPolicies = all.size();
+    }
   }
 
   private void registerContent(Device device, List<StoragePolicy> some) {

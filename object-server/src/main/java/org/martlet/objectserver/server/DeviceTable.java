@@ -12,7 +12,6 @@ import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.replication.Repairs;
-import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.BufferedBodies;
@@ -185,11 +184,7 @@ public final class DeviceTable {
           quarantined.add(key.policy());
         });
     Lanes lanes =
-        Lanes.of(
-            name,
-            new DeviceLane.Limits(limits.threads(), limits.queue(), limits.queueWait()),
-            surroundings.ticker()::read,
-            store.budget());
+        Lanes.of(name, limits.lane(store.kind()), surroundings.ticker()::read, store.budget());
     return new Device(
         name,
         store,

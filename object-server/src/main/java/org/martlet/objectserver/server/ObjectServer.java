@@ -1,10 +1,10 @@
 package org.martlet.objectserver.server;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.budget.Priority;
@@ -25,6 +25,7 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.roots.RootQuestion;
 import org.martlet.common.roots.Roots;
 import org.martlet.common.runtime.Pipes;
+import org.martlet.common.runtime.Timers;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -72,6 +73,7 @@ import org.slf4j.LoggerFactory;
 public final class ObjectServer implements HttpHandler, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectServer.class);
   private static final Duration SWEEP = Duration.ofMillis(250);
+  private static final Duration REST = Duration.ofSeconds(1);
   private static final Duration INSPECTION_STOP = Duration.ofSeconds(1);
   private static final int PIPES = 64;
   private static final String METHODS = "GET, HEAD, PUT, POST, DELETE, OPTIONS";
@@ -105,6 +107,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.outbox =
         new Outbox(
             outboxConfig,
+            limits.processors(),
             cluster.containers(),
             own,
             surroundings.client(),
@@ -146,7 +149,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("object-timer").factory());
-    start(meters);
+    start(meters, limits.queueWait());
   }
 
   /// The devices that it serves.
@@ -207,12 +210,17 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
         new ReplicationHandler.Incoming(surroundings.bodies(), buffers));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // lanes do not throw
-  private void start(DeviceMeters meters) {
-    timer.scheduleWithFixedDelay(
-        () -> meters.followPolicies(devices.opened()), 1, 1, TimeUnit.SECONDS);
-    timer.scheduleWithFixedDelay(
-        devices::refuseOverdue, SWEEP.toMillis(), SWEEP.toMillis(), TimeUnit.MILLISECONDS);
+  /// A request that begins to wait during a rest is seen before it is overdue.
+  private void start(DeviceMeters meters, Duration queueWait) {
+    Duration rest = Comparators.max(SWEEP, Comparators.min(queueWait, REST));
+    Timers.repeat(
+        timer,
+        SWEEP,
+        () -> {
+          devices.refuseOverdue();
+          meters.followPolicies(devices.opened());
+          return devices.opened().stream().anyMatch(Device::hasWaitingWork) ? SWEEP : rest;
+        });
   }
 
   private static String version() {

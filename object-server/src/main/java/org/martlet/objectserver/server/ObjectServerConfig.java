@@ -230,7 +230,8 @@ public record ObjectServerConfig(
   private static RequestLimits requests(ConfigTable table, RequestDeadline deadline) {
     RequestLimits defaults = RequestLimits.DEFAULT;
     return new RequestLimits(
-        table.integer("threads_per_device", defaults.threads(), 1, 256),
+        table.integer("threads_per_device", defaults.threads(), 0, 256),
+        defaults.processors(),
         table.integer("queue", defaults.queue(), 1, 1_000_000),
         table.duration("queue_wait", deadline.inQueue()),
         table.size("read_chunk", defaults.readChunk()));

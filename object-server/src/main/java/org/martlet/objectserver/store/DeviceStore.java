@@ -13,6 +13,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.fragment.BodyName;
@@ -170,6 +171,8 @@ public interface DeviceStore extends AutoCloseable {
 
   /// How many mutations wait for the committer now; never blocks on the device.
   int queued();
+
+  DiskKind kind();
 
   /// The largest *small* body: one that goes into a volume on any disk.
   int inlineLimit();

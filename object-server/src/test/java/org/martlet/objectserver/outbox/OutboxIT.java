@@ -3,6 +3,7 @@ package org.martlet.objectserver.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,17 +22,21 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.model.Timestamp;
@@ -104,6 +109,7 @@ class OutboxIT {
   private Outbox another(Duration later, OwnListings own) {
     return new Outbox(
         CONFIG,
+        2,
         container -> List.of(new ContainerNode(containers().endpoint(), "c0")),
         own,
         node.client,
@@ -561,6 +567,49 @@ class OutboxIT {
           return due().isEmpty();
         });
     assertThat(node.clock.instant()).isAfter(written.plus(CONFIG.reclaimAge()));
+  }
+
+  /// Each batch hangs on its thread, just before it is sent.
+  @ParameterizedTest
+  @CsvSource({"2, 1", "16, 4"})
+  void makesMoreBatchesAtOnceWithMoreProcessors(int processors, int atOnce) throws Exception {
+    DueMark mark = leaveOne();
+    ObjectRecord record = node.store().read(mark.key()).orElseThrow().record();
+    AtomicInteger hanging = new AtomicInteger();
+    CompletableFuture<Void> release = new CompletableFuture<>();
+    HttpClient slow =
+        Reflection.newProxy(
+            HttpClient.class,
+            (self, method, arguments) -> {
+              hanging.incrementAndGet();
+              release.join();
+              return method.invoke(node.client, arguments);
+            });
+    List<ContainerNode> replicas =
+        IntStream.range(0, 6)
+            .mapToObj(i -> new ContainerNode(containers().endpoint(), "c" + i))
+            .toList();
+    OutboxDevice device = new OutboxDevice("sda", node.store(), Runnable::run);
+
+    try (Outbox outbox =
+        new Outbox(
+            CONFIG,
+            processors,
+            any -> replicas,
+            OwnListings.NONE,
+            slow,
+            node.signature,
+            node.clock,
+            node.metrics)) {
+      for (int target = 0; target < replicas.size(); target++) {
+        assertThat(outbox.send(device, record, mark.sequence(), DueTargets.of(target), ""))
+            .isNotDone();
+      }
+      Waiting.await("the batches", () -> hanging.get() >= atOnce);
+      assertThat(outbox.depth()).isEqualTo(replicas.size() - atOnce);
+    } finally {
+      release.complete(null);
+    }
   }
 
   @Test

@@ -123,6 +123,7 @@ public final class ObjectNode implements AutoCloseable {
   Duration syncLimit = Duration.ofDays(10_000);
 
   DiskKind kind = DiskKind.SSD;
+  RequestLimits limits = RequestLimits.DEFAULT.forProcessors(2);
   int mirrorEntries = DeviceStoreConfig.QueueLimits.DEFAULT.mirrorEntries();
 
   private DeviceStore store;
@@ -176,7 +177,7 @@ public final class ObjectNode implements AutoCloseable {
                 "cluster secret"));
     server =
         new ObjectServer(
-            RequestLimits.DEFAULT,
+            limits,
             outbox,
             RejoinRule.DEFAULT,
             new ObjectClusterView(

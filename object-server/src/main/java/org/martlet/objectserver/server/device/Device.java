@@ -56,6 +56,11 @@ public record Device(
     return lanes.requests();
   }
 
+  /// Whether a client's request waits for a thread or for the committer.
+  public boolean hasWaitingWork() {
+    return lanes.depth() > 0 || store.queued() > 0;
+  }
+
   /// See [PolledQueue.Changes#of].
   public OptionalLong changes(PolledQueue queue) {
     if (!store.lastStatus().answers()) {

@@ -417,6 +417,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public DiskKind kind() {
+    return config.kind();
+  }
+
+  @Override
   public int queued() {
     return queue.depth();
   }
