@@ -1,10 +1,10 @@
 package org.martlet.cli.declare;
 
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.S3Signature;
 import org.martlet.cli.user.UserApi;
@@ -39,7 +39,7 @@ public final class Account {
   /// Sends a request to Swift's API.
   ///
   /// @param path after the account's: empty, or `/BUCKET`
-  public HttpResponse<String> swift(String method, String path, Headers headers) throws Refused {
+  public Answer swift(String method, String path, Headers headers) throws Refused {
     String account = PercentCoding.encode(storageName());
     return api.send(new Call(method, "/v1/" + account + path, headers, ""));
   }
@@ -83,7 +83,7 @@ public final class Account {
   }
 
   /// Sends a request to the S3 API.
-  public HttpResponse<String> s3(Call call) throws Refused {
+  public Answer s3(Call call) throws Refused {
     Instant now = Instant.now();
     if (now.isAfter(borrowed.plus(RENEWAL))) {
       key = api.accountKey(name);
@@ -97,7 +97,7 @@ public final class Account {
   }
 
   /// The body of a successful response of the S3 API.
-  static String body(HttpResponse<String> answer) throws Refused {
+  static String body(Answer answer) throws Refused {
     String message = Xml.text(answer.body(), "Message");
     if (answer.statusCode() / 100 != 2 && !message.isEmpty()) {
       throw new Refused(answer.statusCode(), message);

@@ -1,8 +1,8 @@
 package org.martlet.cli.declare;
 
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
@@ -40,7 +40,7 @@ public final class Buckets {
   }
 
   private static boolean isMissing(Account account, String name) throws Refused {
-    HttpResponse<String> head = account.swift("HEAD", "/" + name, new Headers());
+    Answer head = account.swift("HEAD", "/" + name, new Headers());
     // A closed bucket answers 503 until an operator reopens it, but its account lists it.
     return !(head.statusCode() == 503 && isListed(account, name)) && !exists(head);
   }
@@ -57,7 +57,7 @@ public final class Buckets {
   }
 
   /// @param head from Swift's API: in that of S3, the name may lead to another account's bucket
-  static boolean exists(HttpResponse<String> head) throws Refused {
+  static boolean exists(Answer head) throws Refused {
     if (head.statusCode() == 404) {
       return false;
     }

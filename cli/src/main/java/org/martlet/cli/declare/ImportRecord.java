@@ -1,11 +1,11 @@
 package org.martlet.cli.declare;
 
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
@@ -45,7 +45,7 @@ final class ImportRecord {
 
   private List<String> page(String after) throws Refused {
     String query = "?format=plain&limit=" + PAGE + "&marker=" + PercentCoding.encode(after);
-    HttpResponse<String> answer = api.send(new Call("GET", container + query));
+    Answer answer = api.send(new Call("GET", container + query));
     exists = answer.statusCode() != 404;
     return exists ? UserApi.body(answer).lines().toList() : List.of();
   }

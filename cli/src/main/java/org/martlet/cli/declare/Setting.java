@@ -1,11 +1,11 @@
 package org.martlet.cli.declare;
 
 import java.net.http.HttpHeaders;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.martlet.cli.declare.Plan.Step;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
@@ -27,7 +27,7 @@ public sealed interface Setting permits Setting.Whole, PublicRead {
   /// @param head its headers in Swift's API; empty if it does not exist yet
   record Target(String subject, Account account, String path, Optional<HttpHeaders> head) {
     public static Target find(String subject, Account account, String path) throws Refused {
-      HttpResponse<String> head = account.swift("HEAD", path, new Headers());
+      Answer head = account.swift("HEAD", path, new Headers());
       return new Target(
           subject,
           account,
@@ -37,7 +37,7 @@ public sealed interface Setting permits Setting.Whole, PublicRead {
 
     /// The document of a sub-resource of the S3 API; empty if it is not set.
     public String document(String subresource) throws Refused {
-      HttpResponse<String> answer = account.s3(new Call("GET", path + "?" + subresource));
+      Answer answer = account.s3(new Call("GET", path + "?" + subresource));
       return answer.statusCode() == 404 ? "" : Account.body(answer);
     }
 

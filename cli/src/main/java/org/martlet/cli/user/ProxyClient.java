@@ -3,14 +3,11 @@ package org.martlet.cli.user;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.util.Optional;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.client.ForeignClient;
+import org.martlet.common.http.HttpHandler;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
 
@@ -19,17 +16,28 @@ import org.martlet.control.operator.UserMistake;
 /// - Errors: a [UserMistake] if there is no response.
 /// - Bound: 64 MiB per response, for the status of a large cluster.
 public final class ProxyClient implements AutoCloseable {
-  private static final Duration CONNECT = Duration.ofSeconds(5);
-  private static final Duration ANSWER = Duration.ofSeconds(60);
-  private static final int MAX_BYTES = 64 << 20;
-
   private final ProxyAddress address;
-  private final ForeignClient client;
+  private final ProxyTransport transport;
 
   ProxyClient(ProxyAddress address) {
-    this.address = address;
-    this.client = new ForeignClient(address.trust(), CONNECT);
+    this(address, new NetworkProxyTransport(address));
   }
+
+  private ProxyClient(ProxyAddress address, ProxyTransport transport) {
+    this.address = address;
+    this.transport = transport;
+  }
+
+  /// For the proxy of this process, which needs no connection.
+  static ProxyClient ofOwn(HttpHandler proxy) {
+    String host = "localhost";
+    return new ProxyClient(
+        new ProxyAddress(URI.create("https://" + host), Optional.empty(), Optional.empty()),
+        new OwnProxyTransport(proxy, host));
+  }
+
+  /// A response.
+  public record Answer(int statusCode, HttpHeaders headers, String body) {}
 
   /// A request.
   ///
@@ -65,13 +73,10 @@ public final class ProxyClient implements AutoCloseable {
     return url.getHost() + (url.getPort() < 0 || url.getPort() == usual ? "" : ":" + url.getPort());
   }
 
-  public HttpResponse<String> send(Call call) {
-    URI url = URI.create(address.url() + call.target());
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(url).method(call.method(), BodyPublishers.ofByteArray(call.bytes()));
-    call.headers().forEach(request::header);
+  public Answer send(Call call) {
+    URI url = address.url();
     try {
-      return client.start(request.build(), BodyHandlers.ofString(), MAX_BYTES).await(ANSWER);
+      return transport.send(call);
     } catch (ConnectException e) {
       throw new UserMistake("no server answers at " + url.getAuthority(), e);
     } catch (IOException e) {
@@ -84,6 +89,6 @@ public final class ProxyClient implements AutoCloseable {
 
   @Override
   public void close() {
-    client.close();
+    transport.close();
   }
 }

@@ -1,9 +1,9 @@
 package org.martlet.cli.user;
 
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.util.Optional;
 import java.util.UUID;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.model.ClusterSecret;
@@ -14,7 +14,7 @@ import org.martlet.proxyserver.auth.operator.ClusterSignature;
 
 /// Sends requests with the proof of who sends them.
 sealed interface Sender {
-  HttpResponse<String> send(ProxyClient proxy, Call call) throws Refused;
+  Answer send(ProxyClient proxy, Call call) throws Refused;
 
   /// A user who has logged in.
   final class WithToken implements Sender {
@@ -23,7 +23,7 @@ sealed interface Sender {
     /// @throws UserMistake if there is no server, or it is not a Martlet proxy
     WithToken(ProxyClient proxy, URI auth, String user, String key) throws Refused {
       String query = auth.getRawQuery() == null ? "" : "?" + auth.getRawQuery();
-      HttpResponse<String> answer =
+      Answer answer =
           proxy.send(
               new Call("GET", auth.getRawPath() + query)
                   .with("X-Auth-User", user)
@@ -47,7 +47,7 @@ sealed interface Sender {
     }
 
     @Override
-    public HttpResponse<String> send(ProxyClient proxy, Call call) {
+    public Answer send(ProxyClient proxy, Call call) {
       return proxy.send(call.with("X-Auth-Token", token));
     }
   }
@@ -76,19 +76,19 @@ sealed interface Sender {
                               + " with ST_USER and ST_KEY"));
     }
 
-    private static Optional<String> challengeIn(HttpResponse<String> answer) {
+    private static Optional<String> challengeIn(Answer answer) {
       return answer.headers().firstValue(ClusterSignature.CHALLENGE);
     }
 
     @Override
-    public HttpResponse<String> send(ProxyClient proxy, Call given) throws Refused {
+    public Answer send(ProxyClient proxy, Call given) throws Refused {
       Call call = given.with(OperatorName.HEADER, OperatorName.own());
       ClusterSignature.Head head =
           new ClusterSignature.Head(call.method(), call.target(), call.headers());
       for (int i = 0; i < ATTEMPTS; i++) {
         String nonce = UUID.randomUUID().toString().replace("-", "");
         String signature = ClusterSignature.sign(secret, challenge, nonce, head, call.bytes());
-        HttpResponse<String> answer = proxy.send(call.with(ClusterSignature.HEADER, signature));
+        Answer answer = proxy.send(call.with(ClusterSignature.HEADER, signature));
         Optional<String> next = challengeIn(answer);
         if (next.isEmpty()) {
           return answer;

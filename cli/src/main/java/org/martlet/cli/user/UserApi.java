@@ -2,7 +2,6 @@ package org.martlet.cli.user;
 
 import com.google.common.base.Enums;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -13,8 +12,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpHandler;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.control.cluster.Cluster;
@@ -90,6 +91,12 @@ public final class UserApi implements AutoCloseable {
   public static UserApi asCluster(Path clusterFile) {
     Cluster cluster = ServerFiles.cluster(clusterFile);
     return asCluster(ProxyAddress.of(clusterFile, cluster), cluster.secret());
+  }
+
+  /// Signs with the secret of a cluster, at the proxy of this process.
+  public static UserApi ofOwnProxy(HttpHandler handler, ClusterSecret secret) {
+    ProxyClient proxy = ProxyClient.ofOwn(handler);
+    return new UserApi(proxy, new Sender.WithSecret(proxy, secret));
   }
 
   /// Signs with that secret, at the first proxy that answers.
@@ -213,7 +220,7 @@ public final class UserApi implements AutoCloseable {
 
   /// The proxy's features and limits; empty if it does not tell.
   public JsonNode info() {
-    HttpResponse<String> info = proxy.send(new Call("GET", "/info"));
+    Answer info = proxy.send(new Call("GET", "/info"));
     return info.statusCode() == 200 ? json(info.body()) : Json.MAPPER.createObjectNode();
   }
 
@@ -362,7 +369,7 @@ public final class UserApi implements AutoCloseable {
   }
 
   /// Sends any request with the rights of the caller.
-  public HttpResponse<String> send(Call call) throws Refused {
+  public Answer send(Call call) throws Refused {
     return sender.send(proxy, call);
   }
 
@@ -404,7 +411,7 @@ public final class UserApi implements AutoCloseable {
   }
 
   /// The body of a successful response.
-  public static String body(HttpResponse<String> answer) throws Refused {
+  public static String body(Answer answer) throws Refused {
     int status = answer.statusCode();
     if (status / 100 == 2) {
       return answer.body();
@@ -412,7 +419,7 @@ public final class UserApi implements AutoCloseable {
     throw new Refused(status, message(answer).orElse("the proxy answers " + status));
   }
 
-  private static Optional<String> message(HttpResponse<String> error) {
+  private static Optional<String> message(Answer error) {
     if (error.headers().firstValue("Content-Type").orElse("").startsWith("text/plain")) {
       return Optional.of(error.body().strip()).filter(text -> !text.isEmpty());
     }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -68,7 +67,7 @@ public final class Site implements AutoCloseable {
   }
 
   /// Sends a request to the S3 API.
-  public HttpResponse<String> as(
+  public ProxyClient.Answer as(
       KeyPair who, String method, String target, String body, String... headers) {
     Headers signed =
         new S3Signer(who.id(), who.secret(), InstantSource.system())
@@ -82,15 +81,15 @@ public final class Site implements AutoCloseable {
   }
 
   /// The same as the operator. It must succeed.
-  public HttpResponse<String> s3(String method, String target, String body, String... headers) {
-    HttpResponse<String> response = as(key, method, target, body, headers);
+  public ProxyClient.Answer s3(String method, String target, String body, String... headers) {
+    ProxyClient.Answer response = as(key, method, target, body, headers);
     assertThat(response.statusCode())
         .as("%s %s: %s", method, target, response.body())
         .isBetween(200, 299);
     return response;
   }
 
-  public HttpResponse<String> get(String target) {
+  public ProxyClient.Answer get(String target) {
     return as(key, "GET", target, "");
   }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.martlet.common.runtime.Failures;
 
 /// HTTP/1.1 to a URL that an operator has named, over the JDK. It follows no redirect: only the
@@ -55,6 +56,15 @@ public final class ForeignClient implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
+  }
+
+  /// For `http` URLs only. It saves the loading of ciphers and authorities, which takes a command
+  /// longer than its requests.
+  public static ForeignClient withoutTls(Duration connectTimeout) {
+    SSLContext unused = new SSLContext(null, null, "none") {};
+    return new ForeignClient(
+        Optional.of(unused),
+        HttpClient.newBuilder().connectTimeout(connectTimeout).sslParameters(new SSLParameters()));
   }
 
   /// A request that is under way.
