@@ -3,7 +3,7 @@ package org.martlet.proxyserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
@@ -20,21 +20,23 @@ import org.slf4j.LoggerFactory;
 /// forges one gains only an earlier refusal.
 ///
 /// - Threads: any; never blocks.
-public record StartGate(BooleanSupplier isOpen, Duration patience) {
-  public static final StartGate OPEN = new StartGate(() -> true);
+///
+/// @param admits whether a request would get its final answer by now
+public record StartGate(Predicate<Request> admits, Duration patience) {
+  public static final StartGate OPEN = new StartGate(any -> true);
 
   private static final Logger LOG = LoggerFactory.getLogger(StartGate.class);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
   private static final String REFUSAL =
       "<Error><Code>ServiceUnavailable</Code><Message>The server is starting: try again.</Message></Error>";
 
-  public StartGate(BooleanSupplier isOpen) {
-    this(isOpen, Duration.ofSeconds(20));
+  public StartGate(Predicate<Request> admits) {
+    this(admits, Duration.ofSeconds(20));
   }
 
   public HttpHandler before(HttpHandler behind) {
     return server ->
-        isOpen.getAsBoolean() || passes(server.request())
+        admits.test(server.request()) || passes(server.request())
             ? behind.handle(server)
             : hold(server, behind, patience.dividedBy(BETWEEN_LOOKS));
   }
@@ -47,7 +49,7 @@ public record StartGate(BooleanSupplier isOpen, Duration patience) {
   }
 
   private CompletableFuture<Response> hold(ServerRequest server, HttpHandler behind, long looks) {
-    if (isOpen.getAsBoolean()) {
+    if (admits.test(server.request())) {
       return behind.handle(server);
     }
     if (looks == 0 || server.wasCutOff()) {

@@ -23,7 +23,7 @@ class StartGateTest {
         Reflection.newProxy(
             ServerRequest.class,
             (self, method, arguments) -> method.getName().equals("request") ? request : false);
-    return new StartGate(isOpen::get, patience)
+    return new StartGate(any -> isOpen.get(), patience)
         .before(any -> CompletableFuture.completedFuture(Response.empty(isOpen.get() ? 200 : 403)))
         .handle(server);
   }

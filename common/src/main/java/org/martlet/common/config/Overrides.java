@@ -135,6 +135,9 @@ public final class Overrides {
   ///
   /// @param path of the key
   Optional<ConfigProblem> slipFor(String path) {
+    if (others.isEmpty()) {
+      return Optional.empty();
+    }
     String right = prefix + path.toUpperCase(Locale.ROOT).replace(".", SEPARATOR);
     for (String name : List.of(right, right + FROM_FILE)) {
       String near = others.get(letters(name));

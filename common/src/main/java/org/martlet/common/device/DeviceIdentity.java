@@ -109,8 +109,9 @@ public record DeviceIdentity(
 
   /// The same for any cluster and format.
   public static DeviceIdentity read(Disk disk, Path root) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
+    ByteBuffer bytes;
     try (DiskFile file = disk.openForRead(root.resolve(FILE))) {
+      bytes = ByteBuffer.allocate((int) Math.min(file.size(), MAX_BYTES));
       file.read(bytes, 0);
     } catch (NoSuchFileException e) {
       throw new DeviceRefused(

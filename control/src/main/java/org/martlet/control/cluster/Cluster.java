@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.ClusterView;
@@ -45,6 +44,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
+import org.martlet.common.runtime.Timers;
 import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.common.tls.TlsProblem;
@@ -65,7 +65,8 @@ public final class Cluster {
   private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
 
   /// Proxies keep previous rings until every server has noted the end of the move.
-  private static final long SOON_MILLIS = 250;
+  private static final Duration WHILE_MOVING = Duration.ofMillis(250);
+  private static final Duration AT_REST = Duration.ofSeconds(1);
 
   private final ClusterConfig config;
   private final PolicyRings rings;
@@ -194,22 +195,27 @@ public final class Cluster {
   /// progress of moves. Use this only without a proxy.
   ///
   /// @param server this process's address
-  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
   public void noteArrivals(
       ScheduledExecutorService scheduler, String server, SettledRings settled) {
     rings.byName().values().forEach(ring -> ring.recallSettled(server));
-    scheduler.scheduleWithFixedDelay(
-        () -> noteArrivals(settled), SOON_MILLIS, SOON_MILLIS, TimeUnit.MILLISECONDS);
+    followMoves(scheduler, () -> noteArrivals(settled));
   }
 
   /// Regularly stores what the proxy of this process has found out about the end of a move.
-  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
   public void keepProgress(ScheduledExecutorService scheduler) {
-    scheduler.scheduleWithFixedDelay(
-        () -> rings.byName().values().forEach(RingWatcher::keepProgress),
-        SOON_MILLIS,
-        SOON_MILLIS,
-        TimeUnit.MILLISECONDS);
+    followMoves(scheduler, () -> rings.byName().values().forEach(RingWatcher::keepProgress));
+  }
+
+  private void followMoves(ScheduledExecutorService scheduler, Runnable look) {
+    Timers.repeat(
+        scheduler,
+        WHILE_MOVING,
+        () -> {
+          look.run();
+          return rings.byName().values().stream().allMatch(one -> one.holder().previous().isEmpty())
+              ? AT_REST
+              : WHILE_MOVING;
+        });
   }
 
   private void noteArrivals(SettledRings settled) {

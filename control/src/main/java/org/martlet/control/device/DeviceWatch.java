@@ -203,6 +203,7 @@ public final class DeviceWatch implements AutoCloseable {
     try {
       Set<String> there = Set.copyOf(disk.list(devices.root()));
       there.stream()
+          .filter(name -> !places.containsKey(name))
           .filter(DeviceDirectories::isDeviceName)
           .filter(name -> devices.names().isEmpty() || devices.names().contains(name))
           .forEach(name -> places.computeIfAbsent(name, this::place));

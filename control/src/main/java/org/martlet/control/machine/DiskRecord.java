@@ -57,6 +57,20 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
     }
   }
 
+  /// Whether a directory has a record that is the home's own, byte for byte. That takes far less
+  /// time than to read it.
+  static boolean isThatOf(Home home, Path directory) {
+    Home copy = on(directory);
+    try {
+      return Files.mismatch(home.machineFile(), copy.machineFile()) < 0
+          && Files.mismatch(
+                  new LayoutFile(home.rings()).path(), new LayoutFile(copy.rings()).path())
+              < 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /// Those that can be read, the newest first.
   public static List<DiskRecord> readAll(List<Path> directories, String cluster) {
     // A record can take many megabytes, and most disks have the same.
@@ -71,8 +85,11 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
         .toList();
   }
 
+  @SuppressWarnings("ReferenceEquality") // it only saves the comparison
   private DiskRecord sharing(Layout other) {
-    return LayoutFormat.same(layout, other) ? new DiskRecord(disk, machine, other) : this;
+    return layout != other && LayoutFormat.same(layout, other)
+        ? new DiskRecord(disk, machine, other)
+        : this;
   }
 
   /// The object server of its machine.

@@ -231,7 +231,8 @@ public final class Home {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       try (Stream<Path> entries = Files.list(path)) {
         for (Path entry : entries.toList()) {
-          if (!entry.getFileName().toString().matches(".*\\.(tmp|arriving)")) {
+          String name = entry.getFileName().toString();
+          if (!name.endsWith(".tmp") && !name.endsWith(".arriving")) {
             collect(entry, contents);
           }
         }

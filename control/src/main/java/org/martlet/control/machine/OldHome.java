@@ -25,6 +25,9 @@ public final class OldHome {
   public static void catchUp(Home home, List<Path> named) throws IOException {
     Machine before = home.machine();
     List<Path> directories = Stream.concat(before.paths().stream(), named.stream()).toList();
+    if (directories.stream().allMatch(directory -> DiskRecord.isThatOf(home, directory))) {
+      return;
+    }
     List<DiskRecord> records = DiskRecord.readAll(directories, before.cluster());
     List<DiskRecord> own =
         records.stream().filter(record -> record.machine().id().equals(before.id())).toList();

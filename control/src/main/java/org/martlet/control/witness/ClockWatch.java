@@ -8,8 +8,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.martlet.common.http.Body;
@@ -32,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /// the wall clock before. Both are signed.
 ///
 /// - Cost: no request while the clock is believed.
-/// - Threads: one of its own, between [#start] and [#close]; requests never block.
-public final class ClockWatch implements AutoCloseable {
+/// - Threads: one of its own for each round; requests never block.
+public final class ClockWatch {
   public static final String PATH = "/clock.reckoned";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
@@ -43,7 +41,7 @@ public final class ClockWatch implements AutoCloseable {
   private final Supplier<List<Endpoint>> others;
   private final NodeClient client;
   private final BackendSignature signature;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final AtomicBoolean isAsking = new AtomicBoolean();
   private final AtomicBoolean isLogged = new AtomicBoolean();
 
   /// Whether enough servers have answered since the doubt began.
@@ -105,22 +103,27 @@ public final class ClockWatch implements AutoCloseable {
     return reckoned.isPresent();
   }
 
-  public void start() {
-    Thread.ofPlatform().daemon().name("clock").start(this::run);
+  /// Begins a round in the background, if one is needed and none runs. Call it every second.
+  public void look() {
+    if (isAsking.get()) {
+      return;
+    }
+    if (!isInDoubt()) {
+      hasBegun = true;
+      areHeard = false;
+    } else if (isAsking.compareAndSet(false, true)) {
+      Thread.ofPlatform().daemon().name("clock").start(this::askPatiently);
+    }
   }
 
-  private void run() {
+  private void askPatiently() {
     try {
-      while (!closed.await(1, TimeUnit.SECONDS)) {
-        try {
-          ask(Witnesses.OUT_OF_REACH);
-        } catch (RuntimeException | Error e) {
-          LOG.debug("the other servers could not be asked for their time", e);
-          FatalErrors.passOn(e);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      ask(Witnesses.OUT_OF_REACH);
+    } catch (RuntimeException | Error e) {
+      LOG.debug("the other servers could not be asked for their time", e);
+      FatalErrors.passOn(e);
+    } finally {
+      isAsking.set(false);
     }
   }
 
@@ -145,10 +148,5 @@ public final class ClockWatch implements AutoCloseable {
       byte[] time = clock.reckoned().toString().getBytes(UTF_8);
       return CompletableFuture.completedFuture(new Response(200, new Headers(), Body.of(time)));
     };
-  }
-
-  @Override
-  public void close() {
-    closed.countDown();
   }
 }

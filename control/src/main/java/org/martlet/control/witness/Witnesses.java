@@ -142,7 +142,6 @@ public final class Witnesses implements AutoCloseable {
   /// or was silent.
   public void start() {
     Thread.ofPlatform().daemon().name("witness-" + service.name()).start(this::run);
-    time.start();
   }
 
   private void run() {
@@ -159,6 +158,7 @@ public final class Witnesses implements AutoCloseable {
   @SuppressWarnings("FutureReturnValueIgnored") // it never fails
   private void askAround(boolean everybody) {
     try {
+      time.look();
       List<Endpoint> neighbours = slots.neighbours();
       told.keySet().retainAll(neighbours);
       for (Endpoint server : neighbours) {
@@ -258,6 +258,5 @@ public final class Witnesses implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    time.close();
   }
 }

@@ -35,7 +35,7 @@ public final class ProxyServerCommand extends ServerCommand {
   @Override
   void start(Cluster cluster, SharedRuntime runtime, Running running) throws IOException {
     runtime.rings().reportedBy(RingMoves.NO_DEVICES);
-    running.add("clock", WitnessWiring.ofProxy(cluster, runtime)).start();
+    WitnessWiring.watchClockOfProxy(cluster, runtime);
     ProxyService.Started started =
         ProxyService.start(config, StartGate.OPEN, cluster, runtime, running);
     int console = started.config().console().port();

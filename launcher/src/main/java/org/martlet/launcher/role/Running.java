@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.runtime.Lifecycle;
 import org.martlet.common.runtime.Readiness;
@@ -39,6 +40,7 @@ public final class Running implements AutoCloseable {
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final AtomicBoolean signalled = new AtomicBoolean();
   private volatile Optional<Readiness> readiness = Optional.empty();
+  private volatile BooleanSupplier needsGrace = () -> true;
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /// Adds a running part; the last one is closed first.
@@ -58,6 +60,11 @@ public final class Running implements AutoCloseable {
   public <T extends AutoCloseable> T addPublic(String name, T server, List<HttpServer> ports) {
     clientPorts.addAll(ports);
     return add(name, server);
+  }
+
+  /// @param isNeeded at the stop, whether idle connections of clients get their grace
+  public void giveGraceIf(BooleanSupplier isNeeded) {
+    needsGrace = isNeeded;
   }
 
   /// All parts are running: waits for the signal to stop, then stops. Never returns: the process
@@ -119,6 +126,7 @@ public final class Running implements AutoCloseable {
       }
     }
     drain(lifecycle, "ports of clients", clientPorts);
+    lifecycle.onStop("grace", this::skipNeedlessGrace, SLACK);
     try {
       lifecycle.start();
     } catch (Lifecycle.StartFailure e) {
@@ -127,6 +135,12 @@ public final class Running implements AutoCloseable {
     boolean clean = lifecycle.stop().isEmpty();
     stopped.countDown();
     return clean;
+  }
+
+  private void skipNeedlessGrace() {
+    if (!needsGrace.getAsBoolean()) {
+      clientPorts.forEach(HttpServer::skipGrace);
+    }
   }
 
   private int lastOfStorage() {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.Trial;
 import org.martlet.common.runtime.Failures;
+import org.martlet.common.runtime.PeriodicCollections;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.ClusterConfig;
@@ -207,6 +208,7 @@ public final class ServerProcess {
         whenServing.run();
         return;
       }
+      PeriodicCollections.endAtRest();
       reload.complete(
           () -> reload(cluster, runtime, () -> log.apply(shared.file().config().log())));
       running.serve(

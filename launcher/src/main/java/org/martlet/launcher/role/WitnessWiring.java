@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.Disk;
@@ -86,11 +87,14 @@ final class WitnessWiring {
   }
 
   /// A process without disks only asks the object servers for their time.
-  static ClockWatch ofProxy(Cluster cluster, SharedRuntime runtime) {
-    return new ClockWatch(
-        cluster.clock(),
-        new Slots(() -> objectRings(cluster), any -> false)::others,
-        NodeClient.over(runtime.client(), cluster, Witnesses.OUT_OF_REACH),
-        cluster.signature(runtime.clock()));
+  @SuppressWarnings("FutureReturnValueIgnored") // it ends with the timer
+  static void watchClockOfProxy(Cluster cluster, SharedRuntime runtime) {
+    ClockWatch watch =
+        new ClockWatch(
+            cluster.clock(),
+            new Slots(() -> objectRings(cluster), any -> false)::others,
+            NodeClient.over(runtime.client(), cluster, Witnesses.OUT_OF_REACH),
+            cluster.signature(runtime.clock()));
+    runtime.timer().scheduleWithFixedDelay(watch::look, 1, 1, TimeUnit.SECONDS);
   }
 }

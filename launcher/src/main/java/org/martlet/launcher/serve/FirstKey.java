@@ -15,6 +15,7 @@ import org.martlet.proxyserver.auth.keys.AccessKeys.Signing;
 import org.martlet.proxyserver.auth.keys.AccessKeys.Wanted;
 import org.martlet.proxyserver.auth.keys.KeyGuard;
 import org.martlet.proxyserver.auth.keys.KeyPair;
+import org.martlet.storageservice.container.LostFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,18 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
             .map(old -> new Wanted(login, GIVEN, old.expires(), old.readOnly(), old.policy()))
             .orElse(new Wanted(login, GIVEN, Optional.empty(), false).withAdmin(true));
     api.importKey(new AccessKeys.Import(key, wanted, true, false));
+  }
+
+  /// Whether an earlier start has stored this very key, and nobody has limited it.
+  boolean isStored(KeyPair key) {
+    try {
+      return stored
+          .apply(key.id())
+          .filter(found -> isAsGiven(found, key) && !isLimited(found.key()))
+          .isPresent();
+    } catch (LostFailure lost) {
+      return false;
+    }
   }
 
   /// Makes a random key. An earlier one exists only if its start ended before the key was shown.

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.martlet.cli.declare.Buckets;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.http.Request;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.UserMistake;
@@ -40,6 +42,7 @@ final class FirstUserWork implements AutoCloseable {
 
   private final FirstUser user;
   private final Home home;
+  private final Supplier<UserApi> apis;
   private final Function<String, Optional<Signing>> keys;
   private final Consumer<KeyPair> show;
   private final CountDownLatch welcomed = new CountDownLatch(1);
@@ -48,6 +51,10 @@ final class FirstUserWork implements AutoCloseable {
   private final Stopwatch running = Stopwatch.createStarted();
   private volatile boolean isFirstStart;
   private volatile boolean done;
+
+  /// How requests name the key of the variables, once that and the buckets are known to be there.
+  private volatile Optional<String> workingCredential = Optional.empty();
+
   private volatile Optional<String> refusal = Optional.empty();
 
   // These belong to the thread.
@@ -57,7 +64,12 @@ final class FirstUserWork implements AutoCloseable {
   /// @param keys finds a stored key by its id
   /// @param show gets a random key, after [#welcomed]
   FirstUserWork(
-      FirstUser user, Home home, Function<String, Optional<Signing>> keys, Consumer<KeyPair> show) {
+      FirstUser user,
+      Home home,
+      Supplier<UserApi> apis,
+      Function<String, Optional<Signing>> keys,
+      Consumer<KeyPair> show) {
+    this.apis = apis;
     this.user = user;
     this.home = home;
     this.keys = keys;
@@ -70,6 +82,15 @@ final class FirstUserWork implements AutoCloseable {
     if (!done) {
       thread.start();
     }
+  }
+
+  /// After a restart, the key of the variables need not wait for the check of the password, which
+  /// is slow by design.
+  boolean admits(Request request) {
+    return admitsClients()
+        || workingCredential
+            .filter(request.headers().getOr("Authorization", "")::contains)
+            .isPresent();
   }
 
   /// Whether a refusal of a key, or the lack of a bucket, would be the last word.
@@ -123,7 +144,7 @@ final class FirstUserWork implements AutoCloseable {
     int refusals = 0;
     for (int attempt = 1; ; attempt++) {
       String fault;
-      try (UserApi api = UserApi.asCluster(home.clusterFile())) {
+      try (UserApi api = apis.get()) {
         store(api);
         return;
       } catch (UserApi.Refused e) {
@@ -149,8 +170,11 @@ final class FirstUserWork implements AutoCloseable {
   }
 
   private void store(UserApi api) throws UserApi.Refused {
+    FirstKey first = new FirstKey(api, keys, user.login());
+    if (!hasKey && user.key().filter(first::isStored).isPresent()) {
+      admitKeyEarly(api);
+    }
     if (!hasKey) {
-      FirstKey first = new FirstKey(api, keys, user.login());
       if (user.key().isPresent()) {
         try {
           first.give(user.key().get());
@@ -169,6 +193,25 @@ final class FirstUserWork implements AutoCloseable {
             FirstUser.ACCESS_KEY);
       }
       hasKey = true;
+    }
+    if (workingCredential.isEmpty()) {
+      ensureBuckets(api);
+    }
+  }
+
+  /// A bucket that is refused must not keep the password from being set.
+  private void admitKeyEarly(UserApi api) {
+    try {
+      ensureBuckets(api);
+      workingCredential = user.key().map(key -> " Credential=" + key.id() + "/");
+    } catch (UserApi.Refused e) {
+      LOG.debug("the buckets are tried again after the key", e);
+    }
+  }
+
+  private void ensureBuckets(UserApi api) throws UserApi.Refused {
+    if (user.buckets().isEmpty()) {
+      return;
     }
     for (String name : Buckets.ensure(api, user.account(), user.buckets())) {
       LOG.warn("the bucket {} exists already, in another account than {}", name, user.account());

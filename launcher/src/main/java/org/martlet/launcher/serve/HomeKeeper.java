@@ -1,8 +1,14 @@
 package org.martlet.launcher.serve;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -25,11 +31,22 @@ final class HomeKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HomeKeeper.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
+  /// Without a change of the home: for copies that were damaged, or disks that were swapped.
+  private static final int LOOKS_PER_ROUND = 30;
+
   private final Home home;
   private final Set<String> failing = new HashSet<>();
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("home-copies").factory());
+
+  /// The state of the home that all disks have.
+  private Map<Path, FileTime> copied = Map.of();
+
+  /// A change within the grain of file times may follow another, so each is copied twice.
+  private boolean wasSame;
+
+  private long looks;
 
   private HomeKeeper(Home home) {
     this.home = home;
@@ -41,11 +58,33 @@ final class HomeKeeper implements AutoCloseable {
     HomeKeeper keeper = new HomeKeeper(home);
     keeper.keep();
     long seconds = INTERVAL.toSeconds();
-    keeper.thread.scheduleWithFixedDelay(keeper::keep, seconds, seconds, TimeUnit.SECONDS);
+    keeper.thread.scheduleWithFixedDelay(keeper::look, seconds, seconds, TimeUnit.SECONDS);
     return keeper;
   }
 
+  private void look() {
+    boolean isSame = !copied.isEmpty() && copied.equals(state());
+    if (++looks % LOOKS_PER_ROUND == 0 || !isSame || !wasSame) {
+      keep();
+    }
+    wasSame = isSame;
+  }
+
+  /// Empty if it cannot be told.
+  private Map<Path, FileTime> state() {
+    try {
+      Map<Path, FileTime> times = new HashMap<>();
+      for (Path path : home.contents()) {
+        times.put(path, Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS));
+      }
+      return times;
+    } catch (IOException e) {
+      return Map.of();
+    }
+  }
+
   private void keep() {
+    copied = state();
     attempt(
         home.root().toString(),
         () -> {
@@ -55,6 +94,8 @@ final class HomeKeeper implements AutoCloseable {
           for (MachineDisk disk : machine.disks()) {
             if (Disks.whyMissing(machine, disk).isEmpty()) {
               attempt(disk.path().toString(), () -> keep(disk, needed));
+            } else {
+              copied = Map.of();
             }
           }
         });
@@ -78,6 +119,7 @@ final class HomeKeeper implements AutoCloseable {
       step.run();
       failing.remove(place);
     } catch (IOException | RuntimeException e) {
+      copied = Map.of();
       if (failing.add(place) && !thread.isShutdown()) {
         LOG.warn("the copies of the home are not up to date: {}: {}", place, Failures.inWords(e));
       }

@@ -20,21 +20,21 @@ import org.slf4j.LoggerFactory;
 /// would be a bucket.
 ///
 /// - Threads: one of its own, which the file system wakes.
-final class LateFolders {
+record LateFolders(List<Path> disks) implements MachineService {
   private static final Logger LOG = LoggerFactory.getLogger(LateFolders.class);
 
   /// The directories of a device: `docs/internals/disk-format.md`.
   private static final Pattern OWN =
       Pattern.compile("(volumes|blobs|summaries|index|quarantine|unreferenced|listings)([.-].*)?");
 
-  private LateFolders() {}
-
-  /// Until the process ends.
-  static void watch(List<Path> disks) {
-    Thread.ofPlatform().daemon().name("late-folders").start(() -> follow(disks));
+  /// It must end with the server: at its exit, the JVM waits 300 ms for threads in system calls.
+  @Override
+  public void start(Context context) {
+    Thread watching = Thread.ofPlatform().daemon().name("late-folders").start(this::follow);
+    context.running().add("late folders", (AutoCloseable) watching::interrupt);
   }
 
-  private static void follow(List<Path> disks) {
+  private void follow() {
     try (WatchService watch = FileSystems.getDefault().newWatchService()) {
       for (Path disk : disks) {
         disk.register(watch, StandardWatchEventKinds.ENTRY_CREATE);

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.Readiness;
@@ -41,6 +44,7 @@ import org.martlet.launcher.role.ServerProcess;
 import org.martlet.launcher.role.StorageNode;
 import org.martlet.launcher.serve.MachineService.Context;
 import org.martlet.proxyserver.ConsoleConfig;
+import org.martlet.proxyserver.ListenConfig;
 import org.martlet.proxyserver.StartGate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +73,12 @@ public final class MachineServer {
   /// The same with other variables for the first user. Those for files stay the process's.
   MachineServer with(Map<String, String> others, ConsoleWish console) {
     return new MachineServer(services, others, console);
+  }
+
+  /// The same with a further service.
+  MachineServer and(MachineService more) {
+    return new MachineServer(
+        Stream.concat(services.stream(), Stream.of(more)).toList(), variables, wish);
   }
 
   /// Serves until the process is told to stop. Never returns.
@@ -231,10 +241,11 @@ public final class MachineServer {
     ProxyService.Started proxy =
         ProxyService.start(
             home.file(ConfigRole.PROXY_SERVER),
-            new StartGate(() -> begun.isDone() && begun.join().admitsClients()),
+            new StartGate(request -> begun.isDone() && begun.join().admits(request)),
             context.cluster(),
             context.runtime(),
             context.running());
+    context.running().giveGraceIf(() -> mayHaveSuccessor(context, proxy.config().listen()));
     settings.start();
     showClusterCertificate(context, proxy);
     String console = wish.isOn() ? startConsole(context, proxy) : "off";
@@ -247,6 +258,7 @@ public final class MachineServer {
         new FirstUserWork(
             user,
             home,
+            () -> UserApi.ofOwnProxy(proxy.proxy().api(), context.cluster().secret()),
             proxy.proxy().accessKeys()::find,
             key -> print(out, ServeBanner.firstKey(user, key, url)));
     context.running().add("first user", work).start();
@@ -259,6 +271,16 @@ public final class MachineServer {
       welcome(context.runtime().readiness(), banner, out);
       work.welcomed();
     };
+  }
+
+  /// The grace lets clients move to another proxy. A machine that is alone has none to offer,
+  /// unless its settings say so.
+  private static boolean mayHaveSuccessor(Context context, ListenConfig listen) {
+    return !listen.timeouts().grace().equals(ServerTimeouts.USUAL_GRACE)
+        || listen.sharedPort()
+        || listen.keptPorts().isPresent()
+        || !context.cluster().separateProxies().isEmpty()
+        || !context.home().isAlone();
   }
 
   /// Scripts wait for the word "ready", so it comes only when that is true.

@@ -103,8 +103,7 @@ public final class MinioServerCommand implements Callable<Integer> {
         LOG.warn(
             "the root password is MinIO's default, which everybody knows: whoever reaches this port has all rights, also a web page in your browser. Set another MINIO_ROOT_PASSWORD");
       }
-      LateFolders.watch(disks);
-      translated.run(home, verbose, spec.commandLine().getOut());
+      translated.and(new LateFolders(disks)).run(home, verbose, spec.commandLine().getOut());
       return 0;
     } catch (IOException e) {
       throw new UserMistake(Failures.inWords(e), e);

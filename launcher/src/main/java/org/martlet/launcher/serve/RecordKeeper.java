@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
 /// - Threads: one that looks at the home, and at most one for each disk, which may hang.
 final class RecordKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RecordKeeper.class);
-  private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /// Without a change: for disks that were away, and changes within the grain of file times.
-  private static final int LOOKS_PER_ROUND = 240;
+  private static final int LOOKS_PER_ROUND = 120;
 
-  private static final int LOOKS_PER_RETRY = 8;
+  private static final int LOOKS_PER_RETRY = 4;
 
   private final Home home;
   private final Map<String, CompletableFuture<?>> writing = new ConcurrentHashMap<>();
@@ -45,6 +45,7 @@ final class RecordKeeper implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("disk-records").factory());
   private List<FileTime> seen = List.of();
+  private List<MachineDisk> disks = List.of();
   private long looks;
 
   private RecordKeeper(Home home) {
@@ -70,18 +71,23 @@ final class RecordKeeper implements AutoCloseable {
     try {
       List<FileTime> now =
           List.of(Files.getLastModifiedTime(home.root()), Files.getLastModifiedTime(home.rings()));
-      if (!now.equals(seen) || looks % LOOKS_PER_RETRY == 0) {
+      if (!now.equals(seen) || (looks % LOOKS_PER_RETRY == 0 && !areAllWritten(now))) {
         if (!now.equals(seen)) {
           noteOwnDevices();
         }
-        seen = now;
         Machine machine = home.machine();
+        seen = now;
+        disks = machine.disks();
         Supplier<Boolean> isSound = Suppliers.memoize(() -> DiskRecord.isSound(home));
         machine.disks().forEach(disk -> begin(machine, disk, now, isSound));
       }
     } catch (IOException | UserMistake e) {
       LOG.debug("the home cannot be read now", e);
     }
+  }
+
+  private boolean areAllWritten(List<FileTime> times) {
+    return disks.stream().allMatch(disk -> times.equals(written.get(disk)));
   }
 
   private void noteOwnDevices() {

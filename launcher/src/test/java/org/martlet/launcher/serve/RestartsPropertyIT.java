@@ -13,13 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.martlet.cli.user.UserApi;
+import org.martlet.common.http.Headers;
+import org.martlet.common.http.Request;
 import org.martlet.common.runtime.Seeds;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.launcher.declare.AppliedMachine;
@@ -58,7 +63,13 @@ class RestartsPropertyIT {
                 "MARTLET_ACCESS_KEY", given.id,
                 "MARTLET_SECRET_KEY", given.secret,
                 "MARTLET_BUCKETS", buckets));
-    FirstUserWork work = new FirstUserWork(user, machine.home(), machine.keys()::find, key -> {});
+    FirstUserWork work =
+        new FirstUserWork(
+            user,
+            machine.home(),
+            () -> UserApi.asCluster(machine.home().clusterFile()),
+            machine.keys()::find,
+            key -> {});
     work.start();
     return work;
   }
@@ -77,7 +88,11 @@ class RestartsPropertyIT {
     CompletableFuture<KeyPair> shown = new CompletableFuture<>();
     try (FirstUserWork work =
         new FirstUserWork(
-            FirstUser.read(Map.of()), machine.home(), machine.keys()::find, shown::complete)) {
+            FirstUser.read(Map.of()),
+            machine.home(),
+            () -> UserApi.asCluster(machine.home().clusterFile()),
+            machine.keys()::find,
+            shown::complete)) {
       work.start();
       work.welcomed();
       Waiting.await("the first key", () -> Files.notExists(machine.home().firstKeyDue()));
@@ -155,6 +170,51 @@ class RestartsPropertyIT {
     assertThat(machine.signed("app", second.secret, "HEAD", "/logs")).isEqualTo(200);
     assertThat(machine.signed(own.id(), own.secret(), "HEAD", "/photos")).isEqualTo(200);
     assertThat(machine.logsIn(ADMIN, "set by hand")).isTrue();
+  }
+
+  /// The work stands still before it changes or checks anything but the buckets.
+  @ParameterizedTest
+  @CsvSource({"the first secret, true", "another secret, false"})
+  void aKeyThatIsStoredAsGivenNeedNotWaitForThePassword(String secret, boolean isAdmitted) {
+    assertThat(restart(new Given(ADMIN, "app", "the first secret"), "")).isTrue();
+    FirstUser user =
+        FirstUser.read(
+            Map.of(
+                "MARTLET_ACCESS_KEY",
+                "app",
+                "MARTLET_SECRET_KEY",
+                secret,
+                "MARTLET_BUCKETS",
+                "new"));
+    AtomicInteger lookups = new AtomicInteger();
+    CompletableFuture<Void> goOn = new CompletableFuture<>();
+    try (FirstUserWork work =
+        new FirstUserWork(
+            user,
+            machine.home(),
+            () -> UserApi.asCluster(machine.home().clusterFile()),
+            id -> {
+              if (lookups.incrementAndGet() == 2) {
+                goOn.join();
+              }
+              return machine.keys().find(id);
+            },
+            key -> {})) {
+      work.start();
+      Waiting.await("the second lookup", () -> lookups.get() == 2);
+
+      assertThat(work.admits(signedBy("app"))).isEqualTo(isAdmitted);
+      assertThat(work.admits(signedBy("apple"))).isFalse();
+      assertThat(machine.signed("app", "the first secret", "HEAD", "/new"))
+          .isEqualTo(isAdmitted ? 200 : 404);
+      goOn.complete(null);
+      Waiting.await("the start", () -> work.whyNotReady().isEmpty());
+    }
+  }
+
+  private static Request signedBy(String id) {
+    String signature = "AWS4-HMAC-SHA256 Credential=" + id + "/20270101/us-east-1/s3/aws4_request";
+    return Request.withoutBody("GET", "/", Headers.of("Authorization", signature));
   }
 
   @Test

@@ -35,6 +35,7 @@ public final class HttpServer implements AutoCloseable {
   private final EventLoops loops;
   private final Listeners listeners;
   private final AtomicBoolean closing = new AtomicBoolean();
+  private volatile boolean hasGrace = true;
 
   private HttpServer(ServerState state, EventLoops loops, Listeners listeners) {
     this.state = state;
@@ -176,7 +177,7 @@ public final class HttpServer implements AutoCloseable {
     state.leave();
     listeners.close();
     loops.catchUp();
-    state.awaitEmpty(state.config().timeouts().grace());
+    state.awaitEmpty(hasGrace ? state.config().timeouts().grace() : Duration.ZERO);
     loops.catchUp();
     state.drain();
     state.awaitEmpty(state.config().timeouts().drain());
@@ -190,6 +191,11 @@ public final class HttpServer implements AutoCloseable {
     }
     state.closeAll();
     state.awaitEnd(CUT);
+  }
+
+  /// Makes a later [#close] end idle connections at once. Running requests keep their time.
+  public void skipGrace() {
+    hasGrace = false;
   }
 
   /// Makes a present or later [#close] cut off running requests at once.

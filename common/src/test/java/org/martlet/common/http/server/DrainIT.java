@@ -67,6 +67,25 @@ class DrainIT {
   }
 
   @Test
+  void aServerThatSkipsItsGraceStillAnswersRequestsInFlight() throws Exception {
+    CompletableFuture<Response> answer = new CompletableFuture<>();
+    try (Loopback loopback =
+            Loopback.serving(
+                request -> answer, config -> config.withTimeouts(stopping(LONG, LONG)));
+        RawClient idle = loopback.raw();
+        RawClient busy = loopback.raw()) {
+      busy.send("GET / HTTP/1.1\r\nHost: a\r\n\r\n");
+      Loopback.await("the request", () -> loopback.server().activeRequests() == 1);
+      loopback.server().skipGrace();
+      Thread stopping = Thread.ofVirtual().start(loopback.server()::close);
+      assertThat(idle.readToEnd()).isEmpty();
+      answer.complete(Response.text(200, "late"));
+      assertThat(busy.readToEnd()).endsWith("late");
+      assertThat(stopping.join(Duration.ofSeconds(20))).isTrue();
+    }
+  }
+
+  @Test
   void openConnectionsAreServedOnceMoreDuringTheGraceAndNewOnesAreNotTaken() throws Exception {
     try (Loopback loopback =
             Loopback.serving(
