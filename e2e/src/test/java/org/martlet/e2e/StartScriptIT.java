@@ -183,6 +183,21 @@ class StartScriptIT {
     assertThat(start("MARTLET_JAVA_HOME=" + other).output()).startsWith("other ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "serve, true",
+    "cluster join --serve a b, true",
+    "cluster apply, true",
+    "fsck, true",
+    "cluster show, false",
+    "users list, false",
+    "--version, false"
+  })
+  void onlyServersAndHeavyCommandsCompileForSpeed(String command, boolean compiles) {
+    String flags = start(List.of("MARTLET_JVM_OPTS="), command.split(" ")).output();
+    assertThat(flags.contains("-XX:TieredStopAtLevel=1")).as(flags).isNotEqualTo(compiles);
+  }
+
   @Test
   void theCacheOfTheJvmHasNoCodeForOneProcessor() {
     assertThat(start().output()).contains(" -XX:-AOTAdapterCaching ");

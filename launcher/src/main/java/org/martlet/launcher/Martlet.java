@@ -1,8 +1,10 @@
 package org.martlet.launcher;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +64,7 @@ import org.martlet.launcher.role.ObjectServerCommand;
 import org.martlet.launcher.role.ProxyServerCommand;
 import org.martlet.launcher.serve.MinioServerCommand;
 import org.martlet.launcher.serve.ServeCommand;
+import org.martlet.launcher.training.Training;
 import org.martlet.launcher.up.UpCommand;
 import org.martlet.ringbuilder.cli.GetNodesCommand;
 import org.martlet.ringbuilder.cli.RingBuilderCommand;
@@ -126,9 +129,26 @@ public final class Martlet implements Runnable {
     followNames();
     // Otherwise Java keeps the password in https_proxy from the proxy that it is for.
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
-    int code = commandLine(arguments).execute(arguments);
+    String scratch = System.getProperty("martlet.training");
+    int code = scratch == null ? execute(arguments) : train(Path.of(scratch));
     Logging.stop();
     System.exit(code);
+  }
+
+  private static int execute(String... arguments) {
+    return commandLine(arguments).execute(arguments);
+  }
+
+  /// For `martlet make-archive`.
+  private static int train(Path scratch) {
+    try {
+      new Training(MachineServices.server(), Martlet::execute).run(scratch);
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      e.printStackTrace();
+      // Its server would stop in order, and end the process with 0.
+      stopBroken();
+    }
+    return 0;
   }
 
   /// Every new connection looks up its server's name again. By default, Java would keep an address

@@ -42,8 +42,8 @@ final class EmbeddedCluster {
 
   private static final ByteSize LEAST_SPACE = ByteSize.ofMiB(64);
 
-  private static final int TRAINING_ROUNDS = 1000;
-  private static final Duration TRAINING_TIME = Duration.ofSeconds(20);
+  private static final int TRAINING_ROUNDS = 600;
+  private static final Duration TRAINING_TIME = Duration.ofSeconds(10);
 
   private static final List<ConsoleSettings.Sample> SAMPLES =
       List.of(
