@@ -290,7 +290,7 @@ class FaultsIT {
 
   @Test
   void whileLargeUploadsSyncSmallRequestsGoOnAndFurtherUploadsAreRefused() throws Exception {
-    int threads = RequestLimits.DEFAULT.threads();
+    int threads = node.limits.lane(node.kind).threads();
     DiskInjection hang =
         node.faults
             .inject(DiskOperation.FORCE, file -> file.toString().contains("/blobs/"), Fault.HANG)
