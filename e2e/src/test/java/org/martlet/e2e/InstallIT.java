@@ -86,12 +86,28 @@ class InstallIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-XX:+UseZGC", "-Xshare:auto", "-XX:SharedArchiveFile=none.jsa"})
+  @ValueSource(
+      strings = {
+        "-XX:+UseZGC",
+        "-Xshare:auto",
+        "-XX:SharedArchiveFile=none.jsa",
+        "-Xms8m -Xmx24m -XX:+UseSerialGC",
+        "-Xms64m -Xms8192K -XX:+UseSerialGC"
+      })
   void whereTheJvmCannotUseTheCacheItStartsWithoutAWord(String option) {
     Path command = HOME.resolve("martlet");
     MartletProcess.Finished without = version(command, option);
     assertThat(without).isEqualTo(version(command, ""));
     assertThat(without.exitCode()).as(without.output()).isZero();
+  }
+
+  @Test
+  void theCacheFitsIntoTheSmallestHeapThatGetsIt() {
+    MartletProcess.Finished run =
+        version(
+            HOME.resolve("martlet"), "-Xms24m -Xmx24m -XX:+UseSerialGC -XX:+PrintCommandLineFlags");
+    assertThat(run.exitCode()).as(run.output()).isZero();
+    assertThat(run.output()).contains("-XX:AOTCache=");
   }
 
   /// With `-XX:AOTMode=on` a JVM that cannot use its cache does not start.
