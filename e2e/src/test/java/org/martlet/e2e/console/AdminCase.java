@@ -4,38 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.e2e.ClassOrder;
+import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.SwiftClient;
-import org.martlet.e2e.machine.UpMachine;
+import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 import org.openqa.selenium.Keys;
 
-/// A browser at the console of a cluster. All subclasses share both, so each test uses names of its
-/// own.
+/// A browser at the console of the [SharedCluster]. All subclasses share the browser. Each has an
+/// account, in which each test uses names of its own.
 @ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @ResourceLock("the shared browser")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 abstract class AdminCase {
-  UpMachine cluster;
+  Tenant tenant;
 
-  /// Of test:tester.
+  /// Of the tenant's owner.
   SwiftClient client;
 
   Browser browser;
   Keyboard keyboard;
 
-  /// Of the console.
+  /// Of the console. A test with servers of its own changes it.
   String url;
+
+  private Machine machine;
 
   @RegisterExtension
   final BeforeEachCallback shared =
@@ -45,14 +52,19 @@ abstract class AdminCase {
                 .getRoot()
                 .getStore(ExtensionContext.Namespace.create(AdminCase.class))
                 .getOrComputeIfAbsent("running", key -> Running.start(), Running.class);
-        cluster = running.cluster;
-        client = cluster.client();
         browser = running.browser;
         keyboard = new Keyboard(browser, "body");
-        url = cluster.server().await(ConsoleCase.CONSOLE).group(1) + "/";
+        url = machine.console();
         browser.forget();
         browser.size(1440, 900);
       };
+
+  @BeforeAll
+  final void connect(Tenant given, Machine second) {
+    tenant = given;
+    machine = second;
+    client = tenant.client();
+  }
 
   /// Signs in, in place of the last user.
   ///
@@ -61,7 +73,7 @@ abstract class AdminCase {
     noScriptHasFailed();
     browser.forget();
     browser.go(url + place);
-    browser.awaitText("Try it");
+    browser.awaitSignIn();
     keyboard.fill("User", user);
     keyboard.fill("Key", key);
     browser.keys(Keys.ENTER);
@@ -70,7 +82,7 @@ abstract class AdminCase {
   }
 
   final void asTester(String place) {
-    signIn("test:tester", "testing", place);
+    signIn(tenant.owner(), Tenant.KEY, place);
   }
 
   final void asOperator(String place) {
@@ -100,33 +112,11 @@ abstract class AdminCase {
         .isEmpty();
   }
 
-  private record Running(Path directory, Browser browser, UpMachine cluster, HttpServer receiver)
-      implements AutoCloseable {
+  private record Running(Path directory, Browser browser) implements AutoCloseable {
     static Running start() {
       try {
         Path directory = Files.createTempDirectory("martlet-console");
-        Browser browser = Browser.open(directory.resolve("profile"));
-        HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        receiver.start();
-        Files.writeString(
-            Files.createDirectories(directory.resolve("data/etc")).resolve("cluster.toml"),
-            """
-            [cluster]
-            hash_suffix = "of the console's tests"
-            secret = "a secret of the console's tests that is long"
-            ring_directory = "../rings"
-            consistency = "strong"
-
-            [[event_receiver]]
-            name = "hook"
-            url = "http://127.0.0.1:%d/"
-            """
-                .formatted(receiver.getAddress().getPort()));
-        return new Running(
-            directory,
-            browser,
-            UpMachine.up(directory.resolve("data"), "--erasure", "2+2"),
-            receiver);
+        return new Running(directory, Browser.open(directory.resolve("profile")));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -135,8 +125,6 @@ abstract class AdminCase {
     @Override
     public void close() throws IOException {
       browser.close();
-      cluster.close();
-      receiver.stop(0);
       MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }

@@ -114,6 +114,11 @@ final class Browser implements AutoCloseable {
     await("document.body.innerText.includes(arguments[0])", text);
   }
 
+  /// The form takes the focus when it knows which ways to sign in there are.
+  void awaitSignIn() {
+    await("document.activeElement.closest('.door')");
+  }
+
   void awaitNoText(String text) {
     await("!document.body.innerText.includes(arguments[0])", text);
   }

@@ -12,19 +12,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.MessageDigest;
 import java.util.Base64;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 
-/// A bucket of test:tester, its page of settings, and both APIs beside the browser.
+/// A bucket of the tenant, its page of settings, and both APIs beside the browser.
 abstract class BucketCase extends AdminCase {
+  @AutoClose
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
   private String token;
   String bucket;
-
-  @AfterEach
-  final void closeClient() {
-    http.close();
-  }
 
   final void create(String name, String... headers) throws IOException {
     bucket = name;
@@ -37,7 +34,8 @@ abstract class BucketCase extends AdminCase {
   final String s3(String method, String target, String body) throws Exception {
     byte[] md5 = MessageDigest.getInstance("MD5").digest(body.getBytes(UTF_8));
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url + "s3/AUTH_test/" + bucket + target))
+        HttpRequest.newBuilder(
+                URI.create(url + "s3/AUTH_" + tenant.account() + "/" + bucket + target))
             .method(method, BodyPublishers.ofString(body))
             .header("X-Auth-Token", token)
             .header("Content-MD5", Base64.getEncoder().encodeToString(md5))
@@ -56,13 +54,13 @@ abstract class BucketCase extends AdminCase {
   }
 
   final HttpResponse<String> anonymous(String key) throws Exception {
-    URI uri = URI.create(cluster.url() + "/v1/AUTH_test/" + bucket + "/" + key);
+    URI uri = URI.create(tenant.url() + tenant.path() + "/" + bucket + "/" + key);
     return http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
   }
 
   final void visit() {
     asTester("#/container/" + bucket + "/");
-    browser.awaitText("Owners of test");
+    browser.awaitText("Owners of " + tenant.account());
   }
 
   final Keyboard unfold(String title) {

@@ -9,7 +9,6 @@ import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.Tenant;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
@@ -34,7 +33,7 @@ class BucketHistoryIT extends AdminCase {
         "papers/same.txt",
         "outside");
     Instant good = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
-    try (S3Client s3 = new Tenant(cluster.url(), "test").s3()) {
+    try (S3Client s3 = tenant.s3()) {
       LifecycleRule rule =
           LifecycleRule.builder()
               .status("Enabled")
@@ -108,7 +107,8 @@ class BucketHistoryIT extends AdminCase {
     browser.press("Cluster");
     browser.press("Jobs");
     browser.await(
-        "/Finished jobs.*restore\\/test\\/bad-day.*Services/s.test(document.body.innerText)");
+        "/Finished jobs.*restore\\/%s\\/bad-day.*Services/s.test(document.body.innerText)"
+            .formatted(tenant.account()));
     look("jobs-finished");
   }
 }

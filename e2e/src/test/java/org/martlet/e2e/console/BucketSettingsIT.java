@@ -6,7 +6,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.e2e.LocalMirror;
-import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 
 /// The settings of a bucket, by keyboard, and what the APIs show of them afterwards.
@@ -63,7 +62,7 @@ class BucketSettingsIT extends BucketCase {
   @Test
   void aReplicatedBucketSaysWhereItGoes() {
     bucket = "settings-mirrored";
-    try (var s3 = new Tenant(cluster.url(), "test").s3()) {
+    try (var s3 = tenant.s3()) {
       LocalMirror.create(s3, bucket);
       visit();
       browser.awaitText("Replicated to settings-mirrored-copy");
@@ -128,47 +127,6 @@ class BucketSettingsIT extends BucketCase {
   }
 
   @Test
-  void filesMoveByAChangeOfThePolicyAndByARule() throws Exception {
-    create("settings-storage", "X-Storage-Policy", "replicated");
-    client.put("/settings-storage/a", new byte[300_000]);
-    client.put("/settings-storage/b", new byte[1], "X-Object-Storage-Class", "STANDARD_IA");
-    visit();
-    // The real move is over too soon to be seen.
-    browser.run(
-        """
-        const real = window.fetch, state = 'x-storage-policy-change';
-        window.fetch = async (url, options) => {
-          const response = await real(url, options);
-          if (!response.headers.has(state) || window.hasMoved) return response;
-          return new Response(response.status === 204 ? null : response.body, { headers: {
-            ...Object.fromEntries(response.headers),
-            [state]: 'moving', [state + '-done']: 1, [state + '-left']: 3, [state + '-failed']: 2 } });
-        };""");
-    Keyboard storage = unfold("Storage policy");
-    storage.choose("Policy", "erasure");
-    saveDespite(storage, "earlier versions to erasure");
-    assertThat(header("X-Storage-Policy")).isEqualTo("erasure");
-    awaitIn(
-        storage, "Files are moving: 1 version done, 3 versions left. 2 versions could not move");
-    browser.await("document.querySelector('.setting .meter b').style.width === '25%'");
-    look("bucket-moving");
-    browser.run("window.hasMoved = true");
-
-    Keyboard rules = unfold("Lifecycle rules");
-    rules.press("Add rule");
-    rules.press("Add transition");
-    rules.fill("After days", "30");
-    rules.press("Show what would be removed");
-    awaitIn(rules, "To STANDARD_IA later: 1 file");
-    save(rules);
-    awaitIn(rules, "moves them to STANDARD_IA 30 days after");
-    assertThat(stored("lifecycle"))
-        .contains("<Transition><Days>30</Days><StorageClass>STANDARD_IA<");
-    awaitIn(storage, "The last change is complete.");
-    look("bucket-storage");
-  }
-
-  @Test
   void aLifecycleRuleSaysWhatItWouldRemove() throws Exception {
     create("settings-rules");
     s3("PUT", "/logs/a", "old");
@@ -226,12 +184,12 @@ class BucketSettingsIT extends BucketCase {
     s3("PUT", "/index.html", "front");
     visit();
     Keyboard acl = unfold("ACL");
-    acl.fill("Users who may read", "test:tester3");
-    acl.fill("Users who may write", "test2");
+    acl.fill("Users who may read", tenant.guest());
+    acl.fill("Users who may write", "admin");
     save(acl);
-    browser.awaitText("Members of test2");
-    assertThat(header("X-Container-Read")).isEqualTo(referrers + ",test:tester3");
-    assertThat(header("X-Container-Write")).isEqualTo("test2");
+    browser.awaitText("Members of admin");
+    assertThat(header("X-Container-Read")).isEqualTo(referrers + "," + tenant.guest());
+    assertThat(header("X-Container-Write")).isEqualTo("admin");
 
     Keyboard website = unfold("Website");
     website.fill("Index page", "index.html");
@@ -325,10 +283,11 @@ class BucketSettingsIT extends BucketCase {
         "?inventory&id=before",
         """
         <InventoryConfiguration><Id>before</Id><IsEnabled>false</IsEnabled><Destination><S3BucketDestination>
-        <AccountId>AUTH_test</AccountId><Bucket>arn:aws:s3:::settings-whole</Bucket><Format>CSV</Format>
+        <AccountId>AUTH_%s</AccountId><Bucket>arn:aws:s3:::settings-whole</Bucket><Format>CSV</Format>
         <Prefix>lists</Prefix></S3BucketDestination></Destination><Schedule><Frequency>Weekly</Frequency></Schedule>
         <IncludedObjectVersions>All</IncludedObjectVersions><Filter><Prefix>a </Prefix></Filter>
-        <OptionalFields><Field>ObjectOwner</Field><Field>Size</Field></OptionalFields></InventoryConfiguration>""");
+        <OptionalFields><Field>ObjectOwner</Field><Field>Size</Field></OptionalFields></InventoryConfiguration>"""
+            .formatted(tenant.account()));
     s3(
         "PUT",
         "?tagging",

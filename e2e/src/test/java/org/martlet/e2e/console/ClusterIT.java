@@ -25,7 +25,7 @@ import org.openqa.selenium.Keys;
 /// What operators see and do at the console.
 @Tag("browser")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ClusterIT extends ConsoleCase {
+class ClusterIT extends UpCase {
   private static final String PURPOSES =
       """
       return [...document.querySelectorAll('.purpose')]
@@ -40,6 +40,43 @@ class ClusterIT extends ConsoleCase {
     browser.await("/Since (today|yesterday), /.test(document.body.innerText)");
     browser.picture("cluster");
     assertThat(browser.barriers()).isEmpty();
+  }
+
+  @Test
+  void operatorsSeeWhetherAllIsWellByTheKeyboardAlone() {
+    press("Sign out");
+    browser.awaitText("Try it");
+    press("Open as admin:admin");
+    browser.awaitText("New bucket");
+    press("Cluster");
+    browser.awaitText("Every object has three replicas online.");
+    // The next user is not allowed there.
+    press("Sign out");
+    browser.awaitText("Try it");
+    awaitFocus("Open as test:tester");
+    browser.keys(Keys.ENTER);
+    browser.awaitText("New bucket");
+  }
+
+  @Test
+  void whoSignsInNextDoesNotBeginWhereAnOperatorWas() {
+    browser.press("Sign out");
+    browser.press("Open as admin:admin");
+    browser.press("Cluster");
+    browser.awaitText("Every object has three replicas online.");
+    browser.press("Sign out");
+    browser.press("Open as test:tester");
+    browser.awaitText("New bucket");
+    // Nor does a bookmark of the cluster lead to a container of that name.
+    browser.go(url + "#/cluster/rings");
+    browser.awaitText("New bucket");
+  }
+
+  /// The shared cluster names its endpoint by `client_url`, and this one does not.
+  @Test
+  void theLinesForProgramsLeadToTheHostThatTheBrowserHasReached() {
+    browser.press("Connect");
+    assertThat(Pasted.line(browser, "AWS_ENDPOINT_URL")).contains("=" + cluster.url());
   }
 
   @Test

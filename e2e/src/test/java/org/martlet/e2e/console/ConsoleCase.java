@@ -18,53 +18,44 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.martlet.e2e.ClassOrder;
 import org.martlet.e2e.SwiftClient;
-import org.martlet.e2e.machine.UpMachine;
+import org.openqa.selenium.Keys;
 
 /// A browser that is signed in at the console of a cluster. Each test uses a container of its own.
+/// Subclasses set `client` and `url`.
 @ResourceLock(value = ClassOrder.INTERFACES, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ConsoleCase {
-  static final Pattern CONSOLE = Pattern.compile("console +(http://127\\.0\\.0\\.1:\\d+)");
   private static final Pattern VERSION = Pattern.compile("\"version_id\"");
 
-  UpMachine cluster;
   SwiftClient client;
   Browser browser;
   String url;
   Path files;
 
   @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
+  void openBrowser(@TempDir Path directory) throws IOException {
     browser = Browser.open(directory.resolve("profile"));
-    cluster = UpMachine.up(directory.resolve("data"));
-    client = cluster.client();
-    url = console() + "/";
     files = Files.createDirectories(directory.resolve("files"));
     Files.writeString(files.resolve("birds.csv"), "ring,station\n0877,\"Oie, north\"\n");
     Files.writeString(files.resolve("notes.txt"), "One night at one station.\n");
   }
 
-  /// The console's address, which changes when the cluster starts again.
-  final String console() {
-    return cluster.server().await(CONSOLE).group(1);
-  }
-
   @AfterAll
-  void stop() {
+  void closeBrowser() {
     if (browser != null) {
       browser.close();
-    }
-    if (cluster != null) {
-      cluster.close();
     }
   }
 
   @BeforeEach
   void signIn() {
     browser.go(url);
-    browser.press("Open as test:tester");
+    enter();
     browser.awaitText("New bucket");
   }
+
+  /// Signs in as the user of `client`, on the page that asks for it.
+  abstract void enter();
 
   @AfterEach
   void signOutWithoutAComplaintOfTheBrowser() {
@@ -82,6 +73,19 @@ abstract class ConsoleCase {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// By the keyboard alone.
+  final void press(String name) {
+    browser.tabTo(name);
+    browser.keys(Keys.ENTER);
+  }
+
+  final void awaitFocus(String name) {
+    browser.await(
+        "(one => one.getAttribute('aria-label') || one.innerText)(document.activeElement)"
+            + ".trim().startsWith(arguments[0])",
+        name);
   }
 
   final void upload(String... names) {

@@ -16,7 +16,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -24,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.LifecycleRule;
 
 /// The commonest tasks at the console.
 @Tag("browser")
-class ConsoleIT extends ConsoleCase {
+class ConsoleIT extends TenantCase {
   private static String fetch(String address) throws IOException, InterruptedException {
     try (HttpClient http = HttpClient.newHttpClient()) {
       HttpRequest request = HttpRequest.newBuilder(URI.create(address)).build();
@@ -39,32 +38,17 @@ class ConsoleIT extends ConsoleCase {
     browser.reload();
     browser.awaitText("New bucket");
     browser.press("Sign out");
-    browser.type("input[name=user]", "test:tester");
-    browser.type("input[name=key]", "testing", Keys.ENTER);
+    enter();
     browser.awaitText("New bucket");
     assertThat((String) browser.await("document.cookie + '.' + localStorage.length"))
         .isEqualTo(".0");
-  }
-
-  @Test
-  void whoSignsInNextDoesNotBeginWhereAnOperatorWas() {
-    browser.press("Sign out");
-    browser.press("Open as admin:admin");
-    browser.press("Cluster");
-    browser.awaitText("Every object has three replicas online.");
-    browser.press("Sign out");
-    browser.press("Open as test:tester");
-    browser.awaitText("New bucket");
-    // Nor does a bookmark of the cluster lead to a container of that name.
-    browser.go(url + "#/cluster/rings");
-    browser.awaitText("New bucket");
   }
 
   /// People press a button before the browser has drawn the page.
   @Test
   void aButtonAsksAsSoonAsItIsThere() {
     browser.press("Sign out");
-    browser.awaitText("Try it");
+    browser.awaitSignIn();
     browser.await(
         """
         (new MutationObserver((changes, observer) => {
@@ -74,7 +58,7 @@ class ConsoleIT extends ConsoleCase {
           observer.disconnect();
           create.click();
         }).observe(document.body, { childList: true, subtree: true }), true)""");
-    browser.press("Open as test:tester");
+    enter();
     browser.awaitText("Create bucket");
     browser.press("Cancel");
   }
@@ -274,11 +258,11 @@ class ConsoleIT extends ConsoleCase {
           const file = { name: 'large', type: '', size: 300e6, lastModified: 1000 };
           file.slice = () => new Blob(['x']);
           import('%sjs/uploads.js').then(({ uploads }) => {
-            uploads.add({ account: 'AUTH_test', container: 'once', folder: '' }, [{ file, path: 'large' }]);
+            uploads.add({ account: 'AUTH_%s', container: 'once', folder: '' }, [{ file, path: 'large' }]);
           });
           return true;
         })()"""
-            .formatted(url));
+            .formatted(url, tenant.account()));
     browser.awaitText("2 files arrived");
     assertThat(client.get("/once/large").body()).hasSize(5);
     assertThat(versions(client, "once", "large")).isEqualTo(1L);
@@ -311,11 +295,11 @@ class ConsoleIT extends ConsoleCase {
           const file = { name: 'large', type: '', size: 300e6, lastModified: 1000 };
           file.slice = () => window.file.slice();
           import('%sjs/uploads.js').then(({ uploads }) => {
-            uploads.add({ account: 'AUTH_test', container: 'unread', folder: '' }, [{ file, path: 'large' }]);
+            uploads.add({ account: 'AUTH_%s', container: 'unread', folder: '' }, [{ file, path: 'large' }]);
           });
           return true;
         })()"""
-            .formatted(url));
+            .formatted(url, tenant.account()));
     browser.awaitText("This file cannot be read");
     browser.press("Do not upload large");
     assertThat(browser.complaints()).allMatch(line -> line.contains("Failed to load resource"));
@@ -376,26 +360,22 @@ class ConsoleIT extends ConsoleCase {
     }
   }
 
-  private S3Client s3() {
-    return new Tenant(cluster.url(), "test").s3();
-  }
-
   @Test
   void aRefusalSaysWhatWasRefusedAndWhoCanAllowIt() throws IOException {
-    client.put("/refused", new byte[0], "X-Container-Read", "test:tester3");
+    client.put("/refused", new byte[0], "X-Container-Read", tenant.guest());
     client.put("/refused/one.txt", new byte[1]);
     client.put("/refused/two.txt", new byte[1]);
     String policy =
         """
-        {"Statement": [{"Effect": "Deny", "Principal": {"AWS": "test:tester"},
-          "Action": ["s3:PutObject", "s3:DeleteObject"], "Resource": "arn:aws:s3:::refused/*"}]}""";
-    try (S3Client s3 = s3()) {
+        {"Statement": [{"Effect": "Deny", "Principal": {"AWS": "%s"},
+          "Action": ["s3:PutObject", "s3:DeleteObject"], "Resource": "arn:aws:s3:::refused/*"}]}"""
+            .formatted(tenant.owner());
+    try (S3Client s3 = tenant.s3()) {
       s3.putBucketPolicy(to -> to.bucket("refused").policy(policy));
     }
     tryChanges();
     browser.press("Sign out");
-    browser.type("input[name=user]", "test:tester3");
-    browser.type("input[name=key]", "testing3", Keys.ENTER);
+    enter(tenant.guest());
     browser.awaitText("Sign out");
     tryChanges();
     assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("403"));
@@ -434,7 +414,7 @@ class ConsoleIT extends ConsoleCase {
 
   @Test
   void aPrivateFileIsPublishedOnlyOnPurpose() throws IOException {
-    try (S3Client s3 = s3()) {
+    try (S3Client s3 = tenant.s3()) {
       s3.createBucket(to -> to.bucket("site").acl("public-read"));
       s3.putObject(
           to -> to.bucket("site").key("in/secret").acl("private"), RequestBody.fromString("x"));
@@ -475,7 +455,7 @@ class ConsoleIT extends ConsoleCase {
 
   @Test
   void aContainerGoesWithItsVersionsUnlessOneIsLocked() throws IOException {
-    try (S3Client s3 = s3()) {
+    try (S3Client s3 = tenant.s3()) {
       s3.createBucket(to -> to.bucket("held").objectLockEnabledForBucket(true));
       String policy =
           """

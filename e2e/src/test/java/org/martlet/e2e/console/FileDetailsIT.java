@@ -10,7 +10,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.runtime.Waiting;
-import org.martlet.e2e.Tenant;
 import org.openqa.selenium.Keys;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -21,12 +20,12 @@ class FileDetailsIT extends AdminCase {
   private S3Client s3;
 
   @BeforeEach
-  void connect() {
-    s3 = new Tenant(cluster.url(), "test").s3();
+  void openClient() {
+    s3 = tenant.s3();
   }
 
   @AfterEach
-  void disconnect() {
+  void closeClient() {
     if (s3 != null) {
       s3.close();
     }
@@ -42,8 +41,9 @@ class FileDetailsIT extends AdminCase {
     String path = "/File%20Tags%20%C3%A9/a+b%20&%3F";
     client.createContainer("File%20Tags%20%C3%A9");
     client.put(path, new byte[1]);
-    asOperator("#/files/File%20Tags%20%C3%A9/?a=AUTH_test&o=a%2Bb%20%26%3F");
-    browser.await("document.querySelector('.where')?.innerText.startsWith('test')");
+    asOperator("#/files/File%20Tags%20%C3%A9/?a=AUTH_" + tenant.account() + "&o=a%2Bb%20%26%3F");
+    browser.await(
+        "document.querySelector('.where')?.innerText.startsWith(arguments[0])", tenant.account());
     keyboard.press("Change tags");
     browser.await("document.querySelector('dialog[open]')");
     browser.keys("team", Keys.TAB, "Vögel", Keys.TAB, Keys.TAB, "team", Keys.ENTER);
@@ -58,7 +58,7 @@ class FileDetailsIT extends AdminCase {
 
     keyboard.press("Change ACL");
     keyboard.press("Everybody who");
-    keyboard.fill("These users", "test:tester3");
+    keyboard.fill("These users", tenant.guest());
     look("file-acl");
     confirm("Save ACL");
     browser.awaitText("public-read");
@@ -68,7 +68,7 @@ class FileDetailsIT extends AdminCase {
     browser.awaitText("not public");
     assertThat(s3.getObjectAcl(of -> of.bucket("File Tags é").key("a+b &?")).grants())
         .extracting(grant -> grant.grantee().id())
-        .containsExactly("AUTH_test", "test:tester3");
+        .containsExactly("AUTH_" + tenant.account(), tenant.guest());
   }
 
   @Test
@@ -134,14 +134,6 @@ class FileDetailsIT extends AdminCase {
     browser.run("location.hash = '#/files/file-safe/?o=film'");
     browser.awaitText("SSE-S3");
     browser.awaitText("1 file, 77 bytes");
-  }
-
-  @Test
-  void aFileShowsItsStorageClass() throws IOException {
-    client.createContainer("file-class");
-    client.put("/file-class/a", new byte[1], "X-Object-Storage-Class", "STANDARD_IA");
-    asTester("#/files/file-class/?o=a");
-    browser.awaitText("STANDARD_IA");
   }
 
   @Test
@@ -283,15 +275,5 @@ class FileDetailsIT extends AdminCase {
         })""",
             url + "js/s3/xml.js");
     assertThat(failed).isEqualTo("");
-  }
-
-  @Test
-  void operatorsSeeWhichDisksHaveItsFragments() throws Exception {
-    client.createContainer("fragments");
-    client.put("/fragments/a", new byte[300_000]);
-    asOperator("#/cluster/where?p=/AUTH_test/fragments/a");
-    browser.awaitText("Its record and all fragments of its body are in place and sound.");
-    browser.awaitText("3, sound");
-    look("where-fragments");
   }
 }

@@ -10,7 +10,7 @@ import org.openqa.selenium.Keys;
 
 /// How folders are sorted and searched, small ones and those of ten million names.
 @Tag("browser")
-class FolderIT extends ConsoleCase {
+class FolderIT extends TenantCase {
   private void awaitNames(String... names) {
     browser.await(
         "[...document.querySelectorAll('.list .row')]"

@@ -18,11 +18,16 @@ class FrameIT extends AdminCase {
     client.createContainer("tabbed");
     asOperator("");
     Map.of(
-            "#/container/tabbed/?a=AUTH_test", "No multipart upload is open",
-            "#/keys/", "New access key",
-            "#/connect/", "S3 endpoint",
-            "#/users/", "New user",
-            "#/cluster/machines/", "d4")
+            "#/container/tabbed/?a=AUTH_" + tenant.account(),
+            "No multipart upload is open",
+            "#/keys/",
+            "New access key",
+            "#/connect/",
+            "S3 endpoint",
+            "#/users/",
+            "New user",
+            "#/cluster/machines/",
+            "d2")
         .forEach(
             (place, text) -> {
               browser.go("about:blank");

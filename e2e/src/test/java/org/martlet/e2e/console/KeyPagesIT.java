@@ -35,7 +35,7 @@ class KeyPagesIT extends AdminCase {
   }
 
   private S3Client withShownKey() {
-    return new Tenant(cluster.url(), "test").s3(shown(ID), shown("Secret access key"));
+    return tenant.s3(shown(ID), shown("Secret access key"));
   }
 
   private MartletProcess.Finished paste(Object lines) throws IOException {
@@ -56,10 +56,11 @@ class KeyPagesIT extends AdminCase {
   private Object awaitListed(String id, String field) {
     return browser.await(
         """
-        import('./js/keys/calls.js').then(calls => calls.listKeys('test', '')).then(page =>
+        import('./js/keys/calls.js').then(calls => calls.listKeys(arguments[2], '')).then(page =>
           page.keys.find(key => key.access_key_id === arguments[0])[arguments[1]])""",
         id,
-        field);
+        field,
+        tenant.account());
   }
 
   @Test
@@ -144,7 +145,7 @@ class KeyPagesIT extends AdminCase {
   void anOwnerMakesAKeyForAUserWhoSeesOnlyTheirOwn() {
     asTester("#/keys/account/");
     keyboard.press("New access key");
-    keyboard.fill("User", "test:tester3");
+    keyboard.fill("User", tenant.guest());
     keyboard.press("A policy");
     keyboard.fill("Policy", "{");
     keyboard.press("Create key");
@@ -155,7 +156,7 @@ class KeyPagesIT extends AdminCase {
     String id = shown(ID);
     assertThat((String) awaitListed(id, "policy")).contains("s3:PutObject");
 
-    signIn("test:tester3", "testing3", "#/keys/");
+    signIn(tenant.guest(), Tenant.KEY, "#/keys/");
     browser.awaitText(id);
     keyboard.press("This account");
     browser.awaitText("not yours to manage");

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /// The ten commonest tasks with the keyboard alone: every key goes to what has the focus.
+/// [ClusterIT] has the operator's task.
 @Tag("browser")
-class KeyboardIT extends ConsoleCase {
+class KeyboardIT extends TenantCase {
   private static final String SELECT_ALL = Keys.chord(Keys.CONTROL, "a");
 
   /// Opens a container from the list of all.
@@ -22,21 +23,9 @@ class KeyboardIT extends ConsoleCase {
     browser.awaitText("Upload folder");
   }
 
-  private void press(String name) {
-    browser.tabTo(name);
-    browser.keys(Keys.ENTER);
-  }
-
   /// A request for a file that is renamed meanwhile would be an error in the browser's log.
   private void awaitDetails() {
     browser.await("document.querySelector('.facts dl') && !document.querySelector('.late')");
-  }
-
-  private void awaitFocus(String name) {
-    browser.await(
-        "(one => one.getAttribute('aria-label') || one.innerText)(document.activeElement)"
-            + ".trim().startsWith(arguments[0])",
-        name);
   }
 
   @Test
@@ -161,21 +150,5 @@ class KeyboardIT extends ConsoleCase {
     browser.await("!document.querySelector('.late')");
     // A setting that is not set is an error to a browser's log.
     assertThat(browser.complaints()).allMatch(line -> line.matches(".*/s3/.* 404 .*"));
-  }
-
-  @Test
-  void operatorsSeeWhetherAllIsWell() {
-    press("Sign out");
-    browser.awaitText("Try it");
-    press("Open as admin:admin");
-    browser.awaitText("New bucket");
-    press("Cluster");
-    browser.awaitText("Every object has three replicas online.");
-    // The next user is not allowed there.
-    press("Sign out");
-    browser.awaitText("Try it");
-    awaitFocus("Open as test:tester");
-    browser.keys(Keys.ENTER);
-    browser.awaitText("New bucket");
   }
 }

@@ -259,12 +259,4 @@ class MachineStepsIT extends AdminCase {
         .map(disk -> disk.path("name").asString())
         .toList();
   }
-
-  @Test
-  void healthSaysWhatFurtherFailuresCostCodedBodies() {
-    asOperator("#/cluster/");
-    browser.awaitText("Erasure coding 2+2, policy erasure");
-    browser.awaitText("readable, no fragment to spare");
-    look("erasure-coding");
-  }
 }

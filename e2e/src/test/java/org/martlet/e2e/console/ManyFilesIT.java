@@ -19,7 +19,7 @@ import org.martlet.e2e.SwiftClient;
 /// A folder with many files is dropped on the page, and the cluster is killed meanwhile. With
 /// `-Dconsole.files=10000`, it is as large as people's folders can be.
 @Tag("browser")
-class ManyFilesIT extends ConsoleCase {
+class ManyFilesIT extends UpCase {
   private static final int FILES = Integer.getInteger("console.files", 500);
   private static final int FOLDERS = 4;
   private static final Duration LONG = Duration.ofMinutes(10 + FILES / 500);

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,12 @@ class PeopleIT extends AdminCase {
       """;
 
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
+  private String proxyUrl;
+
+  @BeforeEach
+  void useTheSharedProxy() {
+    proxyUrl = tenant.url();
+  }
 
   @Test
   void anOperatorMakesAUserPutsHerIntoAGroupAndRemovesHer() throws Exception {
@@ -252,7 +259,7 @@ class PeopleIT extends AdminCase {
     user("bees:auditor", ".reseller_reader");
     asOperator("#/users/accounts/");
     browser.awaitText("bees");
-    browser.awaitNoText("AUTH_");
+    browser.awaitNoText("AUTH_bees");
     look("people-accounts");
     keyboard.press("bees");
     keyboard.press("Set quotas");
@@ -294,8 +301,8 @@ class PeopleIT extends AdminCase {
       String other = "127.0.0.1:" + port;
       try (UpMachine own =
           UpMachine.up(files.resolve("data"), Map.of("MARTLET_CLUSTER__CLUSTER__PROXIES", other))) {
-        cluster = own;
-        url = own.server().await(ConsoleCase.CONSOLE).group(1) + "/";
+        proxyUrl = own.url();
+        url = own.server().await(UpCase.CONSOLE).group(1) + "/";
         browser.go(url + "#/users/audit/");
         keyboard.press("Open as admin:admin");
         browser.awaitText("Entries of " + other + " may be missing");
@@ -307,6 +314,7 @@ class PeopleIT extends AdminCase {
           browser.awaitText("There are no access keys");
           browser.awaitNoText("New access key");
           tryKeystoneUpAndAway(keystone);
+          noAccountIsListedWithItsPrefix();
           noScriptHasFailed();
           browser.forget();
         }
@@ -315,7 +323,7 @@ class PeopleIT extends AdminCase {
   }
 
   private void manageAnExternalUser(SwiftClient ann) throws IOException {
-    SwiftClient.login(cluster.url(), "admin:admin", "admin").createContainer("lake");
+    SwiftClient.login(proxyUrl, "admin:admin", "admin").createContainer("lake");
     assertThat(ann.get("/lake").statusCode()).isEqualTo(403);
     keyboard.press("Identity providers");
     keyboard.press("staff");
@@ -375,6 +383,14 @@ class PeopleIT extends AdminCase {
         .containsExactly("silent", "keystone");
   }
 
+  /// In the shared cluster, the list also has what other classes make.
+  private void noAccountIsListedWithItsPrefix() {
+    keyboard.press("Accounts");
+    browser.awaitText("Open an account");
+    browser.await("document.querySelector('main table')?.innerText.includes('admin')");
+    browser.awaitNoText("AUTH_");
+  }
+
   private void searchTheAuditLog(String other) throws Exception {
     for (int i = 0; i < 50; i++) {
       SwiftClient.login("http://" + other, "admin:admin", "admin");
@@ -424,7 +440,7 @@ class PeopleIT extends AdminCase {
   }
 
   private int status(String user, String key, String path) throws IOException {
-    return SwiftClient.login(cluster.url(), user, key).get(path).statusCode();
+    return SwiftClient.login(proxyUrl, user, key).get(path).statusCode();
   }
 
   private SwiftClient user(String login, String group) throws Exception {
@@ -432,14 +448,14 @@ class PeopleIT extends AdminCase {
         "POST",
         "users",
         "{'user': '%s', 'key': '%s', 'groups': ['%s']}".formatted(login, KEY, group));
-    return SwiftClient.login(cluster.url(), login, KEY);
+    return SwiftClient.login(proxyUrl, login, KEY);
   }
 
   private JsonNode api(String method, String path, String json) throws Exception {
     String token =
         send(
                 "GET",
-                cluster.url() + "/auth/v1.0",
+                proxyUrl + "/auth/v1.0",
                 "",
                 "X-Auth-User",
                 "admin:admin",
@@ -449,12 +465,7 @@ class PeopleIT extends AdminCase {
             .firstValue("X-Auth-Token")
             .orElseThrow();
     HttpResponse<String> response =
-        send(
-            method,
-            cluster.url() + "/api/v1/" + path,
-            json.replace('\'', '"'),
-            "X-Auth-Token",
-            token);
+        send(method, proxyUrl + "/api/v1/" + path, json.replace('\'', '"'), "X-Auth-Token", token);
     assertThat(response.statusCode()).as(response.body()).isLessThan(300);
     return JsonMapper.shared().readTree(response.body());
   }

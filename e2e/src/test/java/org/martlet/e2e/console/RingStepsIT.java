@@ -17,7 +17,7 @@ class RingStepsIT extends AdminCase {
   @Test
   void aWeightChangesInAllRings(@TempDir Path data) throws Exception {
     try (UpMachine own = UpMachine.up(data)) {
-      url = own.server().await(ConsoleCase.CONSOLE).group(1) + "/";
+      url = own.server().await(UpCase.CONSOLE).group(1) + "/";
       asOperator("#/cluster/machines/");
       keyboard.press("d4");
       browser.awaitText("Compared with its peers");

@@ -85,7 +85,7 @@ class SignOnIT {
     Files.writeString(etc.resolve("proxy-server.toml"), CONFIG.formatted(issuer.table("corp")));
     cluster = UpMachine.up(directory.resolve("data"));
     processes.register(cluster::close);
-    url = cluster.server().await(ConsoleCase.CONSOLE).group(1) + "/";
+    url = cluster.server().await(UpCase.CONSOLE).group(1) + "/";
     issuer.redirectTo(url);
     client = cluster.client();
     file = Files.writeString(directory.resolve("new.txt"), "Two swifts.");
