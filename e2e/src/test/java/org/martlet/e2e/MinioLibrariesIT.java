@@ -8,62 +8,52 @@ import io.minio.admin.QuotaUnit;
 import io.minio.admin.Status;
 import io.minio.admin.UserInfo;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.services.s3.S3Client;
 
-/// MinIO's libraries for Python and Java, against `martlet server`.
+/// MinIO's libraries for Python and Java, with the key of an operator.
 @Tag("iam")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class MinioLibrariesIT {
   private static final String SECRET = "a-long-root-secret";
   private static final Path PYTHON =
       Path.of(System.getProperty("user.home"), ".cache/martlet-clients/minio-py/bin/python");
 
-  private MartletProcess server;
   private String host;
 
   @BeforeAll
-  void start(@TempDir Path data) throws IOException {
-    int port = FreePorts.findRow(8);
-    host = "127.0.0.1:" + port;
-    Map<String, String> variables = new HashMap<>(MartletProcess.NO_RESERVE);
-    variables.putAll(MartletProcess.UNHURRIED);
-    variables.putAll(
-        Map.of(
-            "MINIO_ROOT_USER",
-            "root",
-            "MINIO_ROOT_PASSWORD",
-            SECRET,
-            "MINIO_DEFAULT_BUCKETS",
-            "java"));
-    server =
-        MartletProcess.start(
-            variables,
-            "server",
-            data.toString(),
-            "--address",
-            host,
-            "--storage-port=" + (port + 2));
-    server.await(Pattern.compile("^  home "));
+  void start(Tenant tenant) throws IOException {
+    host = URI.create(tenant.url()).getAuthority();
+    SwiftClient api =
+        SwiftClient.login(tenant.url(), "admin:admin", "admin").at(tenant.url() + "/api/v1");
+    String user = "{'user': 'libraries:root', 'groups': ['.admin', '.reseller_admin']}";
+    String key = "{'user': 'libraries:root', 'secret_access_key': '" + SECRET + "', 'admin': true}";
+    create(api, "POST", "/users", user);
+    create(api, "PUT", "/keys/root", key);
+    try (S3Client s3 = tenant.s3("root", SECRET)) {
+      s3.createBucket(to -> to.bucket("java"));
+    }
   }
 
-  @AfterAll
-  void stop() {
-    server.close();
+  private static void create(SwiftClient api, String method, String path, String json)
+      throws IOException {
+    var response = api.send(method, path, BodyPublishers.ofString(json.replace('\'', '"')));
+    assertThat(response.statusCode()).as(path).isEqualTo(201);
   }
 
   @ParameterizedTest
@@ -80,16 +70,16 @@ class MinioLibrariesIT {
   void java() throws Exception {
     MinioAdminClient admin =
         MinioAdminClient.builder().endpoint("http://" + host).credentials("root", SECRET).build();
-    admin.addUser("ann", UserInfo.Status.ENABLED, "a-long-secret", "", List.of());
+    admin.addUser("joy", UserInfo.Status.ENABLED, "a-long-secret", "", List.of());
     admin.addCannedPolicy(
         "reading",
         """
         {"Version": "2012-10-17", "Statement": [
           {"Effect": "Allow", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::java/*"}]}""");
-    admin.setPolicy("ann", false, "reading");
-    admin.addUpdateGroup("staff", Status.ENABLED, List.of("ann"));
-    assertThat(admin.listUsers().get("ann").policyName()).isEqualTo("reading");
-    assertThat(admin.getUserInfo("ann").memberOf()).containsExactly("staff");
+    admin.setPolicy("joy", false, "reading");
+    admin.addUpdateGroup("staff", Status.ENABLED, List.of("joy"));
+    assertThat(admin.listUsers().get("joy").policyName()).isEqualTo("reading");
+    assertThat(admin.getUserInfo("joy").memberOf()).containsExactly("staff");
     assertThat(admin.getGroupInfo("staff").status()).isEqualTo(Status.ENABLED);
     assertThat(admin.listGroups()).contains("staff");
     assertThat(admin.listCannedPolicies()).containsKeys("reading", "readwrite");
@@ -97,7 +87,7 @@ class MinioLibrariesIT {
     ZonedDateTime end = ZonedDateTime.now(ZoneOffset.UTC).plusDays(1);
     assertThat(
             admin
-                .addServiceAccount("robot", "robot-secret", "ann", null, "r2", "", end)
+                .addServiceAccount("robot", "robot-secret", "joy", null, "r2", "", end)
                 .accessKey())
         .isEqualTo("robot");
     admin.updateServiceAccount("robot", null, null, false, null, "off duty", null);
@@ -110,9 +100,9 @@ class MinioLibrariesIT {
     admin.clearBucketQuota("java");
     assertThat(admin.getDataUsageInfo().bucketsUsageInfo()).containsKey("java");
     assertThat(admin.getServerInfo().mode()).isEqualTo("online");
-    admin.deleteUser("ann");
+    admin.deleteUser("joy");
     admin.removeGroup("staff");
     admin.removeCannedPolicy("reading");
-    assertThat(admin.listUsers()).doesNotContainKey("ann");
+    assertThat(admin.listUsers()).doesNotContainKey("joy");
   }
 }

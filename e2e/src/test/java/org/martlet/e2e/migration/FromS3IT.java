@@ -12,11 +12,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.cli.imports.ImportCommands;
-import org.martlet.e2e.machine.UpMachine;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.Tenant;
+import org.martlet.e2e.machine.Machine;
 import org.martlet.e2e.sources.RealGarage;
 import org.martlet.e2e.sources.RealS3;
 import org.martlet.e2e.sources.RealSeaweedFs;
@@ -26,23 +29,25 @@ import software.amazon.awssdk.services.s3.S3Client;
 /// Imports real stores with `remote add` and `import run`, and looks at settings, users and keys.
 @Tag("import")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class FromS3IT {
   private final Closer closer = Closer.create();
   private Minio minio;
+  private Tenant tenant;
   private Operator operator;
   private Clients there;
   private Clients here;
 
   @BeforeAll
-  void start(@TempDir Path work) throws Exception {
+  void start(@TempDir Path work, Tenant given, Machine machine) throws Exception {
     minio = new Minio(work);
     closer.register(minio::close);
-    operator = new Operator(UpMachine.up(work.resolve("data")));
-    closer.register(operator.cluster()::close);
+    tenant = given;
+    operator = new Operator(machine);
     minio.connect();
     there = new Clients(minio.url());
     closer.register(there::close);
-    here = new Clients(operator.cluster().url());
+    here = new Clients(machine.url());
     closer.register(here::close);
     minio.document(
         "reading",
@@ -64,8 +69,8 @@ class FromS3IT {
     admin policy attach old reading --user app
     admin user add old boss @boss
     admin policy attach old consoleAdmin --user boss
-    admin user add old ann @ann
-    admin group add old staff ann
+    admin user add old amy @amy
+    admin group add old staff amy
     admin policy attach old readonly --group staff
     admin user svcacct add old minioroot --access-key backup --secret-key @backup
     """
@@ -99,7 +104,7 @@ class FromS3IT {
   @Test
   void theRootKeyBringsSettingsUsersAndKeysOnce() throws IOException {
     add("old", Minio.ROOT);
-    String line = "old --yes --account main --skip-bucket plain";
+    String line = "old --yes --account old --skip-bucket plain";
     assertThat(run(line)).contains("~ bucket docs: quota", "AUDIT:webhook are left out");
 
     S3Client old = there.of("backup");
@@ -114,15 +119,15 @@ class FromS3IT {
             at -> at.getBucketLifecycleConfiguration(r -> r.bucket("docs")).rules())) {
       assertThat(setting.apply(s3)).isNotNull().isEqualTo(setting.apply(old));
     }
-    assertThat(read("ann", "vault")).isEqualTo("vault");
+    assertThat(read("amy", "vault")).isEqualTo("vault");
     assertThat(read(Clients.NOBODY, "docs")).isEqualTo("docs");
-    assertThat(here.allows("ann", at -> at.deleteObject(r -> r.bucket("docs").key("a")))).isFalse();
+    assertThat(here.allows("amy", at -> at.deleteObject(r -> r.bucket("docs").key("a")))).isFalse();
     assertThat(here.allows(Clients.NOBODY, at -> at.headObject(r -> r.bucket("vault").key("a"))))
         .isFalse();
     assertThat(run(line)).contains("No settings to change.").doesNotContain("differs", "only here");
 
     s3.deleteBucketPolicy(r -> r.bucket("docs"));
-    operator.users("disable", "main:ann");
+    operator.users("disable", "old:amy");
     minio.mc("anonymous set download old/paused");
     assertThat(run(line)).contains("No settings to change.", "paused: policy: it is left out");
   }
@@ -130,11 +135,11 @@ class FromS3IT {
   @Test
   void aKeyWithoutAdminRightsBringsWhatItCanRead() throws IOException {
     add("limited", "app");
-    String line = "limited --yes --account test";
+    String line = "limited --yes --account " + tenant.account();
 
     assertThat(run(line))
         .contains("users and keys are left out", "quotas are left out", "may not read them");
-    var owner = operator.cluster().client();
+    var owner = tenant.client();
     assertThat(owner.get("/plain/a").body()).asString().isEqualTo("plain");
 
     // A new bucket of the same name is no longer the import's.
@@ -166,11 +171,9 @@ class FromS3IT {
       operator.addRemote(
           name + " " + store.url() + " --access-key " + RealS3.ACCESS_KEY, RealS3.SECRET);
 
-      assertThat(run(name + " --yes --account test"))
+      assertThat(run(name + " --yes --account " + tenant.account()))
           .doesNotContainPattern("bucket " + name + ": (?!acl: FULL_CONTROL for GK)");
-      assertThat(operator.cluster().client().get("/" + name + "/a").body())
-          .asString()
-          .isEqualTo(name);
+      assertThat(tenant.client().get("/" + name + "/a").body()).asString().isEqualTo(name);
     }
   }
 }

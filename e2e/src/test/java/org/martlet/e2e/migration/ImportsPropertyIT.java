@@ -19,13 +19,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.common.runtime.Seeds;
-import org.martlet.e2e.machine.UpMachine;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.machine.Machine;
 import org.martlet.e2e.migration.Source.Holder;
 import org.martlet.e2e.migration.Source.Key;
 import org.martlet.e2e.migration.Source.Statement;
@@ -38,27 +40,25 @@ import tools.jackson.databind.json.JsonMapper;
 /// away since. Each seed has an account of its own.
 @Tag("migration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class ImportsPropertyIT {
   private static final String EVERYTHING =
       "{\"Statement\": [{\"Effect\": \"Allow\", \"Action\": \"s3:*\", \"Resource\": \"*\"}]}";
 
   private Path work;
-  private UpMachine cluster;
   private Operator operator;
   private Clients clients;
 
   @BeforeAll
-  void start(@TempDir Path directory) {
+  void start(@TempDir Path directory, Machine machine) {
     work = directory;
-    cluster = UpMachine.up(work.resolve("data"));
-    operator = new Operator(cluster);
-    clients = new Clients(cluster.url());
+    operator = new Operator(machine);
+    clients = new Clients(machine.url());
   }
 
   @AfterAll
   void stop() {
     clients.close();
-    cluster.close();
   }
 
   static long[] seeds() {

@@ -14,18 +14,19 @@ import org.martlet.cli.remote.RemoteCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
-import org.martlet.e2e.machine.UpMachine;
+import org.martlet.e2e.machine.Machine;
 import picocli.CommandLine;
 
 /// Runs commands in this process, with the secret of a cluster. Each returns all that it printed.
-public record Operator(UpMachine cluster) {
+public record Operator(Machine cluster) {
   String imports(String... arguments) {
     return run(new ImportCommands(), 0, arguments);
   }
 
   /// @param line name, URL and log-in
   void addRemote(String line, String secret) throws IOException {
-    Path file = Files.writeString(cluster.home().resolveSibling("secret"), secret);
+    Path file =
+        Files.writeString(Files.createTempFile(cluster.home().getParent(), "secret", ""), secret);
     run(new RemoteCommand(), 0, ("add " + line + " --secret-file " + file).split(" "));
   }
 
@@ -43,7 +44,7 @@ public record Operator(UpMachine cluster) {
 
   public String run(Object command, int exitCode, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--cluster", cluster.home().resolve("etc/cluster.toml").toString()));
+    all.add(cluster.clusterOption());
     all.addAll(List.of("--auth", cluster.url() + "/auth/v1.0"));
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);

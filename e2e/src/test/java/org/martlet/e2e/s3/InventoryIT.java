@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
@@ -22,14 +19,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.martlet.common.model.Md5;
 import org.martlet.e2e.Listings;
-import org.martlet.e2e.machine.UpMachine;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import org.martlet.e2e.SharedCluster;
+import org.martlet.e2e.Tenant;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.InventoryConfiguration;
@@ -47,16 +42,17 @@ import tools.jackson.databind.json.JsonMapper;
 /// Amazon's SDK for Java sets up inventories, and the cluster writes their reports.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("features")
+@ExtendWith(SharedCluster.class)
 class InventoryIT {
   private static final String CHECKSUM = "/manifest.checksum";
 
-  private UpMachine cluster;
+  private Tenant tenant;
   private S3Client s3;
 
   @BeforeAll
-  void start(@TempDir Path data) {
-    cluster = UpMachine.up(data, Map.of("MARTLET_REPLICATOR__INVENTORY__INTERVAL", "1 s"));
-    s3 = client("test:tester", "testing");
+  void start(Tenant given) {
+    tenant = given;
+    s3 = tenant.s3();
     s3.createBucket(request -> request.bucket("reports"));
     denyOtherAddresses("reports");
   }
@@ -64,17 +60,6 @@ class InventoryIT {
   @AfterAll
   void stop() {
     s3.close();
-    cluster.close();
-  }
-
-  private S3Client client(String user, String key) {
-    return S3Client.builder()
-        .endpointOverride(URI.create(cluster.url()))
-        .region(Region.US_EAST_1)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create(user, key)))
-        .forcePathStyle(true)
-        .build();
   }
 
   private static InventoryConfiguration inventory(
@@ -189,7 +174,8 @@ class InventoryIT {
     denyOtherAddresses("photos");
     store("photos", "red flower.jpg", "x");
     store("photos", "-b/ü", "yz");
-    InventoryConfiguration all = inventory("all", to -> to.prefix("lists").accountId("AUTH_test"));
+    InventoryConfiguration all =
+        inventory("all", to -> to.prefix("lists").accountId("AUTH_" + tenant.account()));
     put(s3, "photos", all);
     assertThat(
             s3.getBucketInventoryConfiguration(request -> request.bucket("photos").id("all"))
@@ -266,10 +252,10 @@ class InventoryIT {
   }
 
   @Test
-  void onlyOwnersMayWriteReportsAndOnlyToTheirOwnBuckets() {
+  void onlyOwnersMayWriteReportsAndOnlyToTheirOwnBuckets(Tenant neighbour) {
     s3.createBucket(request -> request.bucket("private"));
-    try (S3Client user = client("test:tester3", "testing3");
-        S3Client other = client("test2:tester2", "testing2")) {
+    try (S3Client user = tenant.s3(tenant.guest(), Tenant.KEY);
+        S3Client other = neighbour.s3()) {
       mustFail(() -> put(user, "private", inventory("a", to -> {})), "AccessDenied");
       other.createBucket(request -> request.bucket("theirs"));
       mustFail(() -> put(other, "theirs", inventory("a", to -> {})), "InvalidArgument");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -19,18 +18,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.control.machine.Home;
 import org.martlet.e2e.FakeClock;
 import org.martlet.e2e.Listings;
+import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.Tenant;
 import org.martlet.e2e.machine.UpMachine;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.SdkGlobalTime;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.auth.scheme.S3AuthSchemeProvider;
 import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
@@ -49,20 +47,20 @@ import software.amazon.awssdk.services.s3.model.TransitionStorageClass;
 /// Amazon's SDK for Java sets rules, and the cluster removes what they take.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @org.junit.jupiter.api.Tag("features")
+@ExtendWith(SharedCluster.class)
 class LifecycleRulesIT {
-  private UpMachine cluster;
+  private Tenant tenant;
   private S3Client s3;
 
   @BeforeAll
-  void start(@TempDir Path data) {
-    cluster = UpMachine.up(data, Map.of("MARTLET_REPLICATOR__LIFECYCLE__INTERVAL", "1 s"));
-    s3 = client(cluster);
+  void start(Tenant given) {
+    tenant = given;
+    s3 = tenant.s3();
   }
 
   @AfterAll
   void stop() {
     s3.close();
-    cluster.close();
   }
 
   private static LifecycleRule rule(String id, String prefix) {
@@ -162,7 +160,7 @@ class LifecycleRulesIT {
   @Test
   void rulesAreRefusedWhereAnotherContainerKeepsVersions() throws Exception {
     s3.createBucket(request -> request.bucket("archived"));
-    assertThat(cluster.client().post("/archived", "X-Versions-Location", "kept").statusCode())
+    assertThat(tenant.client().post("/archived", "X-Versions-Location", "kept").statusCode())
         .isEqualTo(204);
     assertThatThrownBy(() -> put("archived", rule("r", "")))
         .isInstanceOfSatisfying(
@@ -206,16 +204,6 @@ class LifecycleRulesIT {
     return s3.listObjectVersions(request -> request.bucket("versions").prefix("tmp/"));
   }
 
-  private static S3Client client(UpMachine of) {
-    return S3Client.builder()
-        .endpointOverride(URI.create(of.url()))
-        .region(Region.US_EAST_1)
-        .credentialsProvider(
-            StaticCredentialsProvider.create(AwsBasicCredentials.create("test:tester", "testing")))
-        .forcePathStyle(true)
-        .build();
-  }
-
   private static String write(S3Client to, String bucket, String key) {
     return to.putObject(request -> request.bucket(bucket).key(key), RequestBody.fromString("x"))
         .versionId();
@@ -242,7 +230,8 @@ class LifecycleRulesIT {
         .build();
   }
 
-  /// The cluster starts again with a clock that is three days ahead, and without its master key.
+  /// A server of its own starts again with a clock that is three days ahead, and without its master
+  /// key.
   @Test
   void oldVersionsGoThreeDaysLaterUnlessTheyAreLocked(@TempDir Path data) throws IOException {
     assumeTrue(FakeClock.isPossible(), "needs faketime");
@@ -250,7 +239,7 @@ class LifecycleRulesIT {
     String current;
     String locked;
     try (UpMachine today = UpMachine.up(data);
-        S3Client client = client(today)) {
+        S3Client client = new Tenant(today.url(), "test").s3()) {
       client.createBucket(request -> request.bucket("old").objectLockEnabledForBucket(true));
       LifecycleRule[] rules = {old("two", "two/", 1), old("all", "all/", 0)};
       client.putBucketLifecycleConfiguration(

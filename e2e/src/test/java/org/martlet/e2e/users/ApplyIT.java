@@ -12,20 +12,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.PoliciesCommand;
 import org.martlet.cli.user.UsersCommand;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.SharedCluster;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
-import org.martlet.e2e.machine.UpMachine;
+import org.martlet.e2e.machine.Machine;
 import picocli.CommandLine;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -35,27 +36,23 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 /// commands run in this process.
 @Tag("operations")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(SharedCluster.class)
 class ApplyIT {
   private static final String SECRET = "wJalrXUtnFEMI/K7MDENG+bPxRfiCY";
 
   private Path work;
-  private UpMachine cluster;
+  private Machine machine;
 
   @BeforeAll
-  void start(@TempDir Path directory) {
+  void start(@TempDir Path directory, Machine given) {
     work = directory;
-    cluster = UpMachine.up(work.resolve("data"));
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
+    machine = given;
   }
 
   private String run(Object command, int exitCode, String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
-    all.addAll(List.of("--cluster", cluster.home().resolve("etc/cluster.toml").toString()));
-    all.addAll(List.of("--auth", cluster.url() + "/auth/v1.0"));
+    all.add(machine.clusterOption());
+    all.addAll(List.of("--auth", machine.url() + "/auth/v1.0"));
     StringWriter output = new StringWriter();
     PrintWriter both = new PrintWriter(output);
     int code =
@@ -74,7 +71,7 @@ class ApplyIT {
   }
 
   private S3Client s3(String id, String secret) {
-    return new Tenant(cluster.url(), "").s3(id, secret);
+    return new Tenant(machine.url(), "").s3(id, secret);
   }
 
   @Test
@@ -120,7 +117,7 @@ class ApplyIT {
         key = "the first one"
         [[key]]
         user = "safe:bob"
-        id = "bob"
+        id = "safe-bob"
         secret = "%s"
         [[account]]
         name = "safe"
@@ -137,17 +134,17 @@ class ApplyIT {
             .formatted(SECRET);
     apply(0, vault);
     assertThat(apply(0, vault)).isEqualTo("Nothing to change.\n");
-    try (S3Client s3 = s3("bob", SECRET)) {
+    try (S3Client s3 = s3("safe-bob", SECRET)) {
       assertThat(s3.listObjectsV2(list -> list.bucket("vault")).contents()).isEmpty();
     }
-    SwiftClient swift = SwiftClient.login(cluster.url(), "safe:bob", "the first one");
+    SwiftClient swift = SwiftClient.login(machine.url(), "safe:bob", "the first one");
     assertThat(swift.list("vault")).isEmpty();
     assertThat(swift.put("/vault/a", new byte[1]).statusCode()).as("a reader").isEqualTo(403);
     String unfit =
         """
         user = [{ name = "safe:new" },
-          { name = "safe:bob", owner = true }, { name = "test:tester" }]
-        key = [{ user = "safe:new", id = "bob", secret = "another one" }]
+          { name = "safe:bob", owner = true }, { name = "admin:admin" }]
+        key = [{ user = "safe:new", id = "safe-bob", secret = "another one" }]
         [[bucket]]
         account = "safe"
         name = "vault"
@@ -162,21 +159,19 @@ class ApplyIT {
     assertThat(apply(2, unfit)).contains("line 13: user2 is unknown");
     assertThat(apply(1, unfit.replace("[[user2]]", "")))
         .contains(
-            "test:tester is a user of proxy-server.toml",
-            "line 3: key bob: The access key bob belongs to safe:bob",
+            "admin:admin is a user of proxy-server.toml",
+            "line 3: key safe-bob: The access key safe-bob belongs to safe:bob",
             "line 7: bucket vault: it has Object Lock",
             "line 8: bucket vault: its public access block",
             "line 9: bucket golden: there is no storage policy gold");
     assertThat(apply(1, "user = [{ name = 'safe:bob', owner = true }]"))
         .contains("would gain rights");
-    assertThat(apply(1, "bucket = [{ account = 'other', name = 'vault' }]"))
-        .contains("another account has a bucket of that name");
     assertThat(run(new UsersCommand(), 0, "list", "safe")).doesNotContain("safe:new", ".admin");
 
     String rotated = vault.replace(SECRET, "the next one").replace("the first one", "the second");
     assertThat(apply(0, rotated))
-        .isEqualTo("~ user safe:bob: key\n~ key bob: secret\n2 changes made.\n");
-    try (S3Client s3 = s3("bob", SECRET)) {
+        .isEqualTo("~ user safe:bob: key\n~ key safe-bob: secret\n2 changes made.\n");
+    try (S3Client s3 = s3("safe-bob", SECRET)) {
       assertThatThrownBy(s3::listBuckets).hasMessageContaining("signature");
     }
   }
@@ -189,7 +184,7 @@ class ApplyIT {
             .filter(line -> line.startsWith("export "))
             .map(line -> line.substring("export ".length()).split("=", 2))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    assertThat(variables).containsEntry("AWS_ENDPOINT_URL", cluster.url());
+    assertThat(variables).containsEntry("AWS_ENDPOINT_URL", machine.url());
     try (S3Client s3 =
         s3(variables.get("AWS_ACCESS_KEY_ID"), variables.get("AWS_SECRET_ACCESS_KEY"))) {
       s3.createBucket(create -> create.bucket("moved"));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.cli.declare.ApplyFileCommand;
 import org.martlet.cli.user.AccessCommand;
 import org.martlet.cli.user.GroupsCommand;
 import org.martlet.cli.user.KeysCommand;
@@ -62,6 +63,8 @@ class FirstAccountIT {
       assertThat(martlet(2, "policies list")).contains("--account");
       assertThat(signIn("carol", "her own password")).startsWith("401");
       assertThat(signIn("main:carol", "her own password")).startsWith("200");
+      assertThat(martlet(1, "apply " + file("bucket = [{ account = 'other', name = 'photos' }]")))
+          .contains("another account has a bucket of that name");
       martlet(0, "keys revoke --force app");
     }
   }
@@ -144,8 +147,8 @@ class FirstAccountIT {
     return "http://127.0.0.1:" + port;
   }
 
-  private Path file(String secret) throws Exception {
-    return Files.writeString(work.resolve("secret"), secret + "\n");
+  private Path file(String text) throws Exception {
+    return Files.writeString(work.resolve("given"), text + "\n");
   }
 
   /// The status and the body of the console's response.
@@ -175,6 +178,7 @@ class FirstAccountIT {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     Object command =
         switch (words.removeFirst()) {
+          case "apply" -> new ApplyFileCommand();
           case "users" -> new UsersCommand();
           case "groups" -> new GroupsCommand();
           case "keys" -> new KeysCommand();

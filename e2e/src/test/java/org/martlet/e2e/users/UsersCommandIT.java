@@ -28,34 +28,34 @@ class UsersCommandIT {
   @Test
   void anOperatorManagesUsers(Tenant tenant) throws Exception {
     List<String> made =
-        run(tenant, 0, "create", "photos:ann", "--group", ".admin").lines().toList();
+        run(tenant, 0, "create", "prints:ann", "--group", ".admin").lines().toList();
     assertThat(made.getFirst())
-        .isEqualTo("photos:ann is created; the password is shown only this once:");
+        .isEqualTo("prints:ann is created; the password is shown only this once:");
     String key = made.getLast();
-    assertThat(logIn(tenant, "photos:ann", key)).isEqualTo(200);
-    assertThat(run(tenant, 0, "list", "photos")).contains("photos:ann", ".admin", "yes");
+    assertThat(logIn(tenant, "prints:ann", key)).isEqualTo(200);
+    assertThat(run(tenant, 0, "list", "prints")).contains("prints:ann", ".admin", "yes");
 
-    assertThat(run(tenant, 0, "set-groups", "photos:ann", "staff", ".reseller_reader"))
-        .isEqualTo("photos:ann is in .reseller_reader staff\n");
+    assertThat(run(tenant, 0, "set-groups", "prints:ann", "staff", ".reseller_reader"))
+        .isEqualTo("prints:ann is in .reseller_reader staff\n");
 
     Path chosen = work.resolve("chosen");
     Files.writeString(chosen, "correct horse\n");
-    assertThat(run(tenant, 0, "new-key", "photos:ann", "--key-file", chosen.toString()))
-        .isEqualTo("photos:ann has a new password\n");
-    assertThat(logIn(tenant, "photos:ann", key)).isEqualTo(401);
-    assertThat(logIn(tenant, "photos:ann", "correct horse")).isEqualTo(200);
+    assertThat(run(tenant, 0, "new-key", "prints:ann", "--key-file", chosen.toString()))
+        .isEqualTo("prints:ann has a new password\n");
+    assertThat(logIn(tenant, "prints:ann", key)).isEqualTo(401);
+    assertThat(logIn(tenant, "prints:ann", "correct horse")).isEqualTo(200);
 
-    assertThat(run(tenant, 0, "remove", "photos:ann")).isEqualTo("photos:ann is removed\n");
-    assertThat(logIn(tenant, "photos:ann", "correct horse")).isEqualTo(401);
-    assertThat(run(tenant, 0, "list", "photos")).isEqualTo("No users.\n");
+    assertThat(run(tenant, 0, "remove", "prints:ann")).isEqualTo("prints:ann is removed\n");
+    assertThat(logIn(tenant, "prints:ann", "correct horse")).isEqualTo(401);
+    assertThat(run(tenant, 0, "list", "prints")).isEqualTo("No users.\n");
 
     assertThat(run(tenant, 1, "create", tenant.owner()))
         .isEqualTo(
             "martlet: "
                 + tenant.owner()
                 + " is a user of proxy-server.toml: change that file instead.\n");
-    assertThat(run(tenant, 1, "remove", "photos:ann")).contains("no user photos:ann");
-    assertThat(run(tenant, 2, "reset-password", "photos:ann", "--password-file", "none"))
+    assertThat(run(tenant, 1, "remove", "prints:ann")).contains("no user prints:ann");
+    assertThat(run(tenant, 2, "reset-password", "prints:ann", "--password-file", "none"))
         .contains("--password-file none: ");
   }
 
