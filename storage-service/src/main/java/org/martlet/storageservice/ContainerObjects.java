@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
@@ -50,17 +51,20 @@ public final class ContainerObjects implements SmallObjects {
   private final InstantSource clock;
   private final int maxBytes;
   private final Optional<SurvivingReplica> survivor;
+  private final Predicate<ObjectPath> isAbsent;
 
   /// @param container in an account that begins with a dot; clients cannot reach such accounts
   /// @param maxBytes of one object
   /// @param survivor for [#readFromEither]
+  /// @param isAbsent whether a container is certainly missing
   public ContainerObjects(
       Objects objects,
       Containers containers,
       ObjectPath container,
       InstantSource clock,
       int maxBytes,
-      Optional<SurvivingReplica> survivor) {
+      Optional<SurvivingReplica> survivor,
+      Predicate<ObjectPath> isAbsent) {
     if (!container.account().startsWith(".")) {
       throw new IllegalArgumentException("clients may reach the account " + container.account());
     }
@@ -68,6 +72,7 @@ public final class ContainerObjects implements SmallObjects {
     this.containers = containers;
     this.container = container;
     this.survivor = survivor;
+    this.isAbsent = isAbsent;
     this.clock = clock;
     this.maxBytes = maxBytes;
   }
@@ -99,6 +104,9 @@ public final class ContainerObjects implements SmallObjects {
 
   private Optional<byte[]> read(String name, Reading.Consistency consistency)
       throws InterruptedException {
+    if (isAbsent.test(container)) {
+      return Optional.empty();
+    }
     Found found;
     try {
       found = objects.read(itself(), path(name), Reading.content().with(consistency));
@@ -192,6 +200,9 @@ public final class ContainerObjects implements SmallObjects {
 
   @Override
   public List<String> list(String prefix, String after, int limit) throws InterruptedException {
+    if (isAbsent.test(container)) {
+      return List.of();
+    }
     ListingPart part = ListingPart.first(limit).withPrefix(prefix).after(after);
     return ContainerUploads.list(containers, itself(), container, part).stream()
         .map(ListedRow::name)

@@ -26,6 +26,7 @@ class ContainerObjectsTest {
   private final FakeListingServers servers = new FakeListingServers();
   private final MemoryObjects memory = new MemoryObjects();
   private final FixedInfo info = new FixedInfo();
+  private Optional<Object> listings = Optional.empty();
   private final ContainerObjects objects = objects(".own");
 
   private ContainerObjects objects(String account) {
@@ -34,13 +35,16 @@ class ContainerObjectsTest {
     // Clients' accounts are not created by themselves here; the cluster's are.
     Accounts accounts =
         new Accounts(servers, info, new TimestampSource(() -> NOW), policies, false);
+    Containers containers =
+        new Containers(servers, accounts, info, policies, new AccountLimits(0, Set.of()));
     return new ContainerObjects(
         memory,
-        new Containers(servers, accounts, info, policies, new AccountLimits(0, Set.of())),
+        containers,
         ObjectPath.container(account, "things"),
         () -> NOW,
         SmallObjects.MAX_BYTES,
-        Optional.empty());
+        Optional.empty(),
+        new AbsentContainers(containers, () -> listings));
   }
 
   private static byte[] bytes(String text) {
@@ -87,6 +91,44 @@ class ContainerObjectsTest {
     memory.refused.put(ONE, Failure.Kind.UNAVAILABLE);
     assertThatThrownBy(() -> objects.read("one")).isInstanceOf(Failure.class);
     assertThatThrownBy(() -> objects.delete("one")).isInstanceOf(Failure.class);
+  }
+
+  /// The test changes the listings behind the back of their state, to see that nobody asks.
+  @Test
+  void aMissingContainerIsLookedForAgainOnlyAfterAListingHasChanged() throws Exception {
+    servers.isStrong = true;
+    listings = Optional.of(1);
+    assertThat(objects.read("one")).isEmpty();
+    storeByAnotherProxy();
+    assertThat(objects.read("one")).isEmpty();
+    assertThat(objects.list("", "", 10)).isEmpty();
+    assertThat(servers.asked).isEmpty();
+
+    listings = Optional.of(2);
+    assertThat(objects.read("one")).isPresent();
+  }
+
+  @Test
+  void itIsLookedForEachTimeIfTheStateOfTheListingsIsNotKnown() throws Exception {
+    servers.isStrong = true;
+    listings = Optional.of(1);
+    assertThat(objects.read("one")).isEmpty();
+    storeByAnotherProxy();
+    listings = Optional.empty();
+    assertThat(objects.read("one")).isPresent();
+  }
+
+  @Test
+  void anAbsenceThatNeedsNoMajorityIsNotKept() throws Exception {
+    listings = Optional.of(1);
+    assertThat(objects.read("one")).isEmpty();
+    storeByAnotherProxy();
+    assertThat(objects.read("one")).isPresent();
+  }
+
+  private void storeByAnotherProxy() throws Exception {
+    info.account(".own").container(".own", "things");
+    objects(".own").write("one", bytes("1"), Optional.empty());
   }
 
   @Test

@@ -15,7 +15,13 @@ import org.martlet.common.http.Response;
 public final class FakeListingServers implements ListingServers {
   public final List<Ask> asked = new ArrayList<>();
   public final List<Boolean> newest = new ArrayList<>();
+  public boolean isStrong;
   private final Map<String, Deque<Response>> answers = new HashMap<>();
+
+  @Override
+  public boolean isStrong(int policy) {
+    return isStrong;
+  }
 
   /// The next answer to a method on a path; the last one is repeated for ever.
   public FakeListingServers answer(

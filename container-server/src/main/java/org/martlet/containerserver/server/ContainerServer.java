@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -313,6 +314,20 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     return device != null && device.state() instanceof DeviceState.Online online
         ? online.store().writes()
         : 0;
+  }
+
+  /// Differs after every change of a listing. Empty while a device does not serve; never blocks.
+  public Optional<?> state() {
+    Map<ListingStore, Long> writes = new HashMap<>();
+    for (ListingDevice device : devices.values()) {
+      if (!(device.state() instanceof DeviceState.Online online)
+          || online.store().unavailable() != null
+          || device.isLost()) {
+        return Optional.empty();
+      }
+      writes.put(online.store(), online.store().writes());
+    }
+    return Optional.of(writes);
   }
 
   @Override

@@ -79,6 +79,21 @@ class ContainerServerIT {
   }
 
   @Test
+  void theStateOfTheListingsChangesWithEachWriteAndIsUnknownWithoutADevice() {
+    assertThat(cluster.server().state()).isEmpty();
+    List.of("missing", "unmounted").forEach(cluster.server()::forget);
+    Object before = cluster.server().state().orElseThrow();
+    assertThat(cluster.container("HEAD", CONTAINER).status()).isEqualTo(404);
+    assertThat(cluster.server().state().orElseThrow()).isEqualTo(before);
+
+    assertThat(put("0000000002.00000").status()).isEqualTo(201);
+    assertThat(cluster.server().state().orElseThrow()).isNotEqualTo(before);
+
+    cluster.server().release("d1", "of the test");
+    assertThat(cluster.server().state()).isEmpty();
+  }
+
+  @Test
   void aContainerWithoutAnAccountIsAnswered404() {
     Answer answer =
         cluster.container("PUT", "/d1/9/AUTH_none/c", "X-Timestamp", "0000000002.00000");

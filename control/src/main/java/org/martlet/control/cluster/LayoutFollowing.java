@@ -71,8 +71,9 @@ public final class LayoutFollowing implements AutoCloseable {
     }
   }
 
-  private static List<Endpoint> some(Layout layout) {
+  private List<Endpoint> some(Layout layout) {
     List<Endpoint> all = new ArrayList<>(layout.living().stream().map(Member::endpoint).toList());
+    all.removeIf(cluster.place()::isOwn);
     Collections.shuffle(all);
     return all.subList(0, Math.min(ASKED, all.size()));
   }

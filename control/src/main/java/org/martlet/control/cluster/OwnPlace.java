@@ -2,6 +2,7 @@ package org.martlet.control.cluster;
 
 import com.google.common.base.Suppliers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,7 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.clusterclient.backend.Topology;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.ring.RingHolder;
 import org.martlet.control.layout.Layout;
 
 /// Finds the zone and region of this process by its storage servers. The rings come first: the
@@ -24,6 +27,7 @@ public final class OwnPlace implements Topology {
   private final List<Predicate<Endpoint>> servers = new CopyOnWriteArrayList<>();
   private final Supplier<Optional<RingDevice>> found =
       Suppliers.memoizeWithExpiration(this::find, KEPT);
+  private volatile Supplier<Optional<?>> listings = Optional::empty;
 
   OwnPlace(Cluster cluster) {
     this.cluster = cluster;
@@ -48,8 +52,28 @@ public final class OwnPlace implements Topology {
   }
 
   private boolean isOwn(RingDevice device) {
-    Endpoint server = new Endpoint(device.ip(), device.port());
+    return isOwn(new Endpoint(device.ip(), device.port()));
+  }
+
+  boolean isOwn(Endpoint server) {
     return servers.stream().anyMatch(own -> own.test(server));
+  }
+
+  /// @param state of the listings in this process; empty if one of its devices does not serve
+  public void addListings(Supplier<Optional<?>> state) {
+    listings = state;
+  }
+
+  @Override
+  public Optional<Object> listingsState() {
+    List<Ring> rings = new ArrayList<>();
+    for (RingHolder ring : List.of(cluster.containerRing(), cluster.accountRing())) {
+      rings.add(ring.current());
+      rings.addAll(ring.previous());
+    }
+    return rings.stream().allMatch(ring -> ring.devices().stream().allMatch(this::isOwn))
+        ? listings.get().map(state -> List.of(rings, state))
+        : Optional.empty();
   }
 
   @Override

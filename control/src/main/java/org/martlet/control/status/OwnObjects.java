@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -20,9 +21,7 @@ import tools.jackson.core.JacksonException;
 
 /// Counts the objects that the cluster keeps for itself: users, keys, its record, and the state of
 /// inventories. Devices count them like all others, but no client has stored them.
-///
-/// @param asked the devices of listings that answer
-record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
+final class OwnObjects {
   private static final List<String> ACCOUNTS =
       List.of(
           ".users",
@@ -36,14 +35,48 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   private static final int MAX_CONTAINERS = 20;
   private static final int MAX_BYTES = 64 << 10;
 
+  private final StorageNodes nodes;
+  private final Predicate<RingDevice> asked;
+  private boolean isWhole = true;
+
+  /// @param state of the listings before they were read; empty if it is not known, or if one of
+  ///     them did not answer
+  record Found(
+      Map<Integer, long[]> byPolicy,
+      boolean hasMirrors,
+      Optional<Hold> oldestImport,
+      Optional<Object> state) {}
+
+  private OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
+    this.nodes = nodes;
+    this.asked = asked;
+  }
+
+  /// @param asked the devices of listings that answer
+  /// @param last is the answer if no listing has changed since
+  static Found read(StorageNodes nodes, Predicate<RingDevice> asked, @Nullable Found last) {
+    Optional<Object> state = nodes.cluster().place().listingsState();
+    if (last != null && state.isPresent() && state.equals(last.state)) {
+      return last;
+    }
+    OwnObjects own = new OwnObjects(nodes, asked);
+    return new Found(
+        own.byPolicy(), own.hasMirrors(), own.oldestImport(), state.filter(any -> own.isWhole));
+  }
+
+  private Response list(ObjectPath path, ListingPart part) {
+    Response page = nodes.list(path, part, asked);
+    isWhole &= page.status() < 500;
+    return page;
+  }
+
   /// Objects and bytes, each object counted once. What no server tells counts as nothing.
-  Map<Integer, long[]> byPolicy() {
+  private Map<Integer, long[]> byPolicy() {
     Map<Integer, long[]> own = new HashMap<>();
     for (String account : ACCOUNTS) {
       for (String container : containers(account)) {
         // An account learns the figures of its containers seconds later.
-        Response head =
-            nodes.list(ObjectPath.container(account, container), ListingPart.first(1), asked);
+        Response head = list(ObjectPath.container(account, container), ListingPart.first(1));
         head.body().close();
         long[] sums =
             own.computeIfAbsent(
@@ -56,13 +89,13 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   }
 
   /// The earliest import that is stopped, or else open; empty if no server tells of one.
-  Optional<Hold> oldestImport() {
+  private Optional<Hold> oldestImport() {
     return first(Hold.LISTING, Hold.STOPPED, Hold::parse)
         .or(() -> first(Hold.LISTING, Hold.OPEN, Hold::parse));
   }
 
   /// Whether a server tells of a mirror from or to this cluster.
-  boolean hasMirrors() {
+  private boolean hasMirrors() {
     return first(
                 ObjectPath.container(Mirrors.ACCOUNT, Mirrors.CONTAINER), "", Mirrors.Listed::parse)
             .isPresent()
@@ -70,7 +103,7 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   }
 
   private <T> Optional<T> first(ObjectPath listing, String prefix, Function<String, T> parser) {
-    Response page = nodes.list(listing, ListingPart.first(1).withPrefix(prefix), asked);
+    Response page = list(listing, ListingPart.first(1).withPrefix(prefix));
     try {
       return ListedRows.page(page.body(), MAX_BYTES).stream()
           .findFirst()
@@ -81,8 +114,7 @@ record OwnObjects(StorageNodes nodes, Predicate<RingDevice> asked) {
   }
 
   private List<String> containers(String account) {
-    Response page =
-        nodes.list(ObjectPath.account(account), ListingPart.first(MAX_CONTAINERS), asked);
+    Response page = list(ObjectPath.account(account), ListingPart.first(MAX_CONTAINERS));
     try {
       return ListedRows.page(page.body(), MAX_BYTES).stream()
           .limit(MAX_CONTAINERS)

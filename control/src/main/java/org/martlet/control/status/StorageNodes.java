@@ -50,6 +50,7 @@ public final class StorageNodes implements AutoCloseable {
   private final Cluster cluster;
   private final Duration patience;
   private final NodeClient client;
+  private OwnObjects.@Nullable Found own;
 
   public StorageNodes(Cluster cluster) {
     this(cluster, PATIENCE);
@@ -171,6 +172,12 @@ public final class StorageNodes implements AutoCloseable {
     NodeClient.Reply reply =
         NodeClient.reply(call, System.nanoTime() + patience.toNanos(), MAX_ANSWER);
     return reply.fault() == null ? reply.body() : new byte[0];
+  }
+
+  /// @param asked the devices of listings that answer
+  OwnObjects.Found ownObjects(Predicate<RingDevice> asked) {
+    own = OwnObjects.read(this, asked, own);
+    return own;
   }
 
   /// A part of the listing of an account or a container, from the first primary that has it. The

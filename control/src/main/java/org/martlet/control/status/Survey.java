@@ -113,7 +113,7 @@ public final class Survey {
     // While data moves, the other devices still have what a new one lacks.
     boolean isMoving = !rings.stream().allMatch(ClusterStatus.RingState::settled);
     List<Erasure> erasure = erasure(devices);
-    OwnObjects own = new OwnObjects(nodes, this::hasListings);
+    OwnObjects.Found own = nodes.ownObjects(this::hasListings);
     JobSurvey jobs = JobSurvey.of(nodes, firsts(), proxies);
     ClusterStatus status =
         new ClusterStatus(

@@ -154,6 +154,8 @@ final class ContainerService implements AutoCloseable {
       runtime.reach(localContainers.endpoint(), containers, ofContainerRing);
       runtime.reach(localAccounts.endpoint(), accounts, ofAccountRing);
       cluster.place().add(containersHere::isKnownHere);
+      cluster.place().add(accountsHere::isKnownHere);
+      cluster.place().addListings(server::state);
       return new ContainerService(
           server,
           server.ownListings(containersHere::isKnownHere),

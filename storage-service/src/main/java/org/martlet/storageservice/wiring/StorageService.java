@@ -34,6 +34,7 @@ import org.martlet.common.runtime.Sleeper;
 import org.martlet.identity.OutgoingProxy;
 import org.martlet.remote.connect.Connections;
 import org.martlet.storageservice.AbandonedUploads;
+import org.martlet.storageservice.AbsentContainers;
 import org.martlet.storageservice.EarlierChoices;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.OpenObjectSearch;
@@ -214,7 +215,13 @@ public record StorageService(
             containers,
             process.timestamps(),
             () -> ThreadLocalRandom.current().nextLong());
-    OwnObjects own = new OwnObjects(layers.objects(), containers, process.clock(), storage);
+    OwnObjects own =
+        new OwnObjects(
+            layers.objects(),
+            containers,
+            process.clock(),
+            storage,
+            new AbsentContainers(containers, cluster.servers().topology()::listingsState));
     Remotes remotes = remotes(own, cluster, process);
     Copies copies =
         new Copies(
