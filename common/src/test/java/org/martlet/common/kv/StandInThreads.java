@@ -1,5 +1,7 @@
 package org.martlet.common.kv;
 
+import java.util.concurrent.ThreadFactory;
+
 /// Virtual threads that stand in for platform threads, and so may call a database in memory.
 ///
 /// For tests that open a store 100,000 times: starting its threads would take half of their time.
@@ -12,9 +14,9 @@ public final class StandInThreads {
     return Thread.ofVirtual().unstarted(() -> ScopedValue.where(STANDS_IN, true).run(task));
   }
 
-  /// A stand-in if the caller is one, else a platform thread.
-  public static Thread likeTheCaller(Runnable task) {
-    return isCurrent() ? make(task) : Thread.ofPlatform().daemon().unstarted(task);
+  /// Makes stand-ins if the caller is one, else platform threads.
+  public static ThreadFactory likeTheCaller() {
+    return isCurrent() ? StandInThreads::make : Thread.ofPlatform().daemon().factory();
   }
 
   static boolean isCurrent() {

@@ -1,20 +1,21 @@
 package org.martlet.objectserver.store.engine;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.runtime.LoopTimer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A thread that repeats the same work until it is stopped: an interval after the last time, or as
-/// soon as it is asked to.
+/// Repeats the same work until it is stopped: an interval after the last time, or as soon as it is
+/// asked to. Each turn gets a new thread; in between, only a virtual one waits.
 ///
 /// Nothing may depend on the exact moment, because it waits on wall time. An exception ends the
 /// loop, so work that must continue has to catch what it can.
 ///
-/// Threads: any. It never interrupts its own thread, since that would close the files that the
-/// thread reads.
+/// Threads: any. It never interrupts a turn, since that would close the files that it reads.
 final class BackgroundLoop {
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundLoop.class);
 
@@ -40,16 +41,29 @@ final class BackgroundLoop {
   }
 
   void start(ThreadFactory threads) {
-    Thread made = threads.newThread(this::run);
-    made.setName(name);
-    thread = made;
-    made.start();
+    thread = Thread.ofVirtual().name(name).start(() -> run(threads));
   }
 
-  private void run() {
-    while (awaitTurn()) {
-      work.run();
+  private void run(ThreadFactory threads) {
+    boolean goesOn = true;
+    while (goesOn && awaitTurn()) {
+      goesOn = takeTurn(threads);
     }
+  }
+
+  /// @return false if the work has thrown
+  private boolean takeTurn(ThreadFactory threads) {
+    AtomicBoolean hasReturned = new AtomicBoolean();
+    Thread turn =
+        threads.newThread(
+            () -> {
+              work.run();
+              hasReturned.set(true);
+            });
+    turn.setName(name);
+    turn.start();
+    Uninterruptibles.joinUninterruptibly(turn);
+    return hasReturned.get();
   }
 
   /// @return false once stopped

@@ -3,6 +3,8 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +54,20 @@ class BackgroundLoopTest {
     loop.wake();
     assertThat(turnsBegin(1)).isTrue();
     assertThat(turns).hasValue(2);
+  }
+
+  @Test
+  void keepsNoThreadBetweenItsTurns() throws InterruptedException {
+    List<Thread> made = new CopyOnWriteArrayList<>();
+    loop.start(
+        task -> {
+          made.add(Thread.ofPlatform().daemon().unstarted(task));
+          return made.getLast();
+        });
+    loop.wake();
+    assertThat(turnsBegin(1)).isTrue();
+    assertThat(made.getFirst().join(LONG)).isTrue();
+    assertThat(made).hasSize(1);
   }
 
   @Test

@@ -203,7 +203,7 @@ final class Machine {
         clock,
         ticker(),
         loop -> LoopTimer.system(),
-        StandInThreads::likeTheCaller,
+        StandInThreads.likeTheCaller(),
         random,
         cluster,
         "cluster secret");
