@@ -1,6 +1,5 @@
 package org.martlet.common.config;
 
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,11 +10,12 @@ import java.util.stream.Stream;
 public record SettingKey(ConfigRole role, String path) implements Comparable<SettingKey> {
   static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,128}");
   private static final int MAX_NAMES = 8;
+  private static final Pattern PATH =
+      Pattern.compile(NAME + "(?:\\." + NAME + "){0," + (MAX_NAMES - 1) + "}");
 
   /// @throws IllegalArgumentException if the path is not one
   public SettingKey {
-    List<String> names = List.of(path.split("\\.", MAX_NAMES + 1));
-    if (names.size() > MAX_NAMES || !names.stream().allMatch(NAME.asMatchPredicate())) {
+    if (!PATH.matcher(path).matches()) {
       throw new IllegalArgumentException(
           "not the name of a setting: %s; write TABLE.KEY, such as read_only.read_only"
               .formatted(Values.quoted(path)));
@@ -39,6 +39,9 @@ public record SettingKey(ConfigRole role, String path) implements Comparable<Set
   /// The key of a [ConfigEntry]. It ends before the number of an element of a list, and before a
   /// free name that no key can have.
   public static SettingKey around(ConfigRole role, String path) {
+    if (PATH.matcher(path).matches()) {
+      return new SettingKey(role, path);
+    }
     return new SettingKey(
         role,
         Stream.of(path.split("\\[", 2)[0].split("\\."))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -206,6 +207,21 @@ public final class Ring {
       found.add(new DeviceId(assignment.device(row, part)));
     }
     return found;
+  }
+
+  /// How often [#assigned] names each device, over all partitions.
+  public Map<DeviceId, Long> assignedCounts() {
+    long[] counts =
+        new long[devices.stream().mapToInt(one -> one.id().value() + 1).max().orElse(0)];
+    for (int row = 0; row < assignment.rows(); row++) {
+      for (int part = 0; part < assignment.length(row); part++) {
+        counts[assignment.device(row, part)]++;
+      }
+    }
+    return devices.stream()
+        .map(RingDevice::id)
+        .filter(id -> counts[id.value()] > 0)
+        .collect(Collectors.toMap(id -> id, id -> counts[id.value()]));
   }
 
   /// All other devices with partitions, in the order in which they stand in for the primaries:

@@ -120,11 +120,13 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
   ///
   /// @param isSound see [#isSound]
   public static void update(Home home, Path disk, Supplier<Boolean> isSound) throws IOException {
+    Home copy = on(disk);
+    if (isThatOf(home, disk) && areSame(home.rings(), copy.rings())) {
+      return;
+    }
     if (!isSound.get()) {
       throw new IOException(home.root() + " is damaged");
     }
-
-    Home copy = on(disk);
     checkMounted(disk);
     home.own(Files.createDirectories(copy.root()));
     home.own(Files.createDirectories(copy.rings()));
@@ -132,6 +134,15 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
     checkMounted(disk);
     copy(home.machineFile(), copy.machineFile(), home);
     mirror(home.rings(), copy.rings(), home);
+  }
+
+  private static boolean areSame(Path directory, Path other) throws IOException {
+    List<String> names = files(directory);
+    boolean isSame = names.equals(files(other));
+    for (String name : names) {
+      isSame = isSame && Files.mismatch(directory.resolve(name), other.resolve(name)) < 0;
+    }
+    return isSame;
   }
 
   private static void checkMounted(Path disk) throws IOException {

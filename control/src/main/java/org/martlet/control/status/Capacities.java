@@ -9,7 +9,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
-import org.martlet.common.model.PartitionId;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -96,9 +95,10 @@ final class Capacities {
 
   private ClusterStatus.PolicyCapacity of(
       StoragePolicy policy, Ring ring, long[] stored, long[] own, Bodies bodies) {
-    Map<DeviceId, Long> parts = parts(ring);
+    Map<DeviceId, Long> parts = ring.assignedCounts();
     Room records = room(ring, parts);
-    Room room = policy.erasure().isEmpty() ? records : room(bodies.ring(), parts(bodies.ring()));
+    Room room =
+        policy.erasure().isEmpty() ? records : room(bodies.ring(), bodies.ring().assignedCounts());
     int data = policy.erasure().map(Scheme::data).orElse(1);
     Count count =
         new Count(records.counted(), stored[0], stored[1]).without(filling(policy, parts));
@@ -172,14 +172,5 @@ final class Capacities {
         some.stream().mapToLong(one -> parts.getOrDefault(one.device().id(), 0L)).sum(),
         some.stream().mapToLong(Filling::objects).sum(),
         some.stream().mapToLong(Filling::bytes).sum());
-  }
-
-  private static Map<DeviceId, Long> parts(Ring ring) {
-    Map<DeviceId, Long> parts = new HashMap<>();
-    for (int partition = 0; partition < ring.partitionCount(); partition++) {
-      ring.assigned(new PartitionId(partition))
-          .forEach(device -> parts.merge(device, 1L, Long::sum));
-    }
-    return parts;
   }
 }

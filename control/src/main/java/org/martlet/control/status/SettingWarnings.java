@@ -40,6 +40,9 @@ record SettingWarnings(MachineSettings machines, Findings found) {
     Set<SettingKey> overridden = taking.keys(SettingsReport.Setting::overrides);
     Set<SettingKey> own = new HashSet<>(taking.keys(one -> one.source().isOwn()));
     own.removeIf(key -> !SettingScope.mustAgree(key) && !overridden.contains(key));
+    if (own.isEmpty()) {
+      return;
+    }
     List<String> differing = new ArrayList<>();
     Findings.grouped(taking.rows(own::contains).stream(), Row::key)
         .forEach(
@@ -72,6 +75,9 @@ record SettingWarnings(MachineSettings machines, Findings found) {
 
   private void restarts() {
     Set<SettingKey> keys = machines.keys(SettingsReport.Setting::needsRestart);
+    if (keys.isEmpty()) {
+      return;
+    }
     List<Row> waiting = machines.rows(keys::contains).stream().filter(Row::needsRestart).toList();
     if (!waiting.isEmpty()) {
       found.add(
