@@ -18,7 +18,7 @@ final class LaneThreads {
   private static final Logger LOG = LoggerFactory.getLogger(DeviceLane.class);
 
   /// A thread ends after so long without work.
-  private static final Duration IDLE = Duration.ofSeconds(10);
+  private static final Duration IDLE = Duration.ofSeconds(5);
 
   private record Waiting(long sinceNanos, Runnable work, Runnable refuse) {}
 

@@ -1,29 +1,31 @@
 package org.martlet.common.runtime;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The loops of a process that have nothing to do. One thread asks for all of them once a second
+/// The loops of a process that have nothing to do. One [Chore] asks for all of them once a second
 /// whether that has changed, which costs far less than to wake each.
 ///
-/// - Threads: any; its own runs only while a loop rests.
+/// - Threads: any; the chore runs only while a loop rests.
 final class RestingLoops {
   private static final Logger LOG = LoggerFactory.getLogger(RestingLoops.class);
 
   /// A loop is woken anyway after this time.
   private static final Duration LONGEST_REST = Duration.ofMinutes(10);
 
+  private final Chores chores;
   private final Duration look;
   private final Map<LoopTimer, BooleanSupplier> resting = new ConcurrentHashMap<>();
-  private boolean isWatching;
+  private @Nullable Chore watch;
 
   /// @param look the time between two looks
-  RestingLoops(Duration look) {
+  RestingLoops(Chores chores, Duration look) {
+    this.chores = chores;
     this.look = look;
   }
 
@@ -59,27 +61,26 @@ final class RestingLoops {
 
   private synchronized void add(LoopTimer loop, BooleanSupplier hasWork) {
     resting.put(loop, hasWork);
-    if (!isWatching) {
-      isWatching = true;
-      Thread.ofPlatform().daemon().name("resting-loops").start(this::watch);
+    if (watch == null) {
+      watch = chores.every("resting-loops", look, this::watch);
     }
   }
 
-  private synchronized boolean goesOn() {
-    isWatching = !resting.isEmpty();
-    return isWatching;
+  private synchronized void endIfNoneRests() {
+    if (watch != null && resting.isEmpty()) {
+      watch.close();
+      watch = null;
+    }
   }
 
   private void watch() {
-    do {
-      Uninterruptibles.sleepUninterruptibly(look);
-      resting.forEach(
-          (loop, hasWork) -> {
-            if (isTrue(hasWork) && resting.remove(loop, hasWork)) {
-              loop.wake();
-            }
-          });
-    } while (goesOn());
+    resting.forEach(
+        (loop, hasWork) -> {
+          if (isTrue(hasWork) && resting.remove(loop, hasWork)) {
+            loop.wake();
+          }
+        });
+    endIfNoneRests();
   }
 
   /// The loop's own turn will meet the same fault, and report it.

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /// Timers that wake their threads seldom.
 public final class Timers {
-  private static final int IDLE_SECONDS = 10;
+  private static final int IDLE_SECONDS = 5;
 
   private Timers() {}
 

@@ -16,13 +16,19 @@ public interface Timing extends InstantSource, Sleeper {
   /// Makes the timer of one loop of background work.
   LoopTimer timer(String loop);
 
+  /// For small regular work, in real time.
+  default Chores chores() {
+    return new Chores();
+  }
+
   static Timing system() {
     return of(InstantSource.system());
   }
 
   /// Real time, but for the wall clock.
   static Timing of(InstantSource clock) {
-    RestingLoops loops = new RestingLoops(Duration.ofSeconds(1));
+    Chores chores = new Chores();
+    RestingLoops loops = new RestingLoops(chores, Duration.ofSeconds(1));
     return new Timing() {
       @Override
       public Instant instant() {
@@ -47,6 +53,11 @@ public interface Timing extends InstantSource, Sleeper {
       @Override
       public LoopTimer timer(String loop) {
         return loops.timer();
+      }
+
+      @Override
+      public Chores chores() {
+        return chores;
       }
     };
   }

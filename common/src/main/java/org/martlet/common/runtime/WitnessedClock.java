@@ -238,4 +238,9 @@ public final class WitnessedClock implements Timing {
   public LoopTimer timer(String loop) {
     return machine.timer(loop);
   }
+
+  @Override
+  public Chores chores() {
+    return machine.chores();
+  }
 }

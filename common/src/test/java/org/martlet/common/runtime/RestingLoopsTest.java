@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class RestingLoopsTest {
-  private final RestingLoops loops = new RestingLoops(Duration.ofMillis(1));
+  private final RestingLoops loops = new RestingLoops(new Chores(), Duration.ofMillis(1));
   private final AtomicBoolean hasWork = new AtomicBoolean();
   private final AtomicInteger looks = new AtomicInteger();
 

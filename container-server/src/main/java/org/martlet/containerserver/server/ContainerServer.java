@@ -13,11 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.common.device.Database;
@@ -36,6 +31,8 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.roots.RootQuestion;
 import org.martlet.common.roots.Roots;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.containerserver.listing.BlockUpkeep;
@@ -90,17 +87,12 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private final OwnRows ownRows;
   private final HttpHandler containers;
   private final HttpHandler accounts;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("listing-timer").factory());
+  private final Chores chores;
+  private volatile Optional<Chore> overdue = Optional.empty();
 
-  /// One thread and one repeating task for each device: no device has two passes at a time, and one
-  /// that hangs does not hold up the others.
-  private final ScheduledThreadPoolExecutor reports =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("account-reporter-", 0).factory());
-
-  private final Map<String, Future<?>> reporting = new ConcurrentHashMap<>();
+  /// One for each device: no device has two passes at a time, and one that hangs does not hold up
+  /// the others.
+  private final Map<String, Chore> reporting = new ConcurrentHashMap<>();
   private volatile Runnable lossListener = () -> {};
 
   /// Begins without devices.
@@ -121,6 +113,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     this.config = config;
     this.cluster = cluster;
     this.machine = machine;
+    this.chores = Chores.of(machine.clock());
     this.meters = new ListingDeviceMeters(machine.meters());
     this.buckets =
         new BucketMetrics(config.bucketMetrics(), devices.values(), rings, machine.meters());
@@ -226,13 +219,13 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   }
 
   /// Starts to refuse requests that wait too long, and to measure buckets; returns at once.
-  @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
   public void start() {
-    buckets.start();
+    buckets.start(chores);
     Duration wait = config.requests().queueWait();
     Duration commit = config.store().busyAfter();
     long tick = Math.clamp((wait.compareTo(commit) < 0 ? wait : commit).toMillis() / 4, 1, 500);
-    timer.scheduleWithFixedDelay(this::refuseOverdue, tick, tick, TimeUnit.MILLISECONDS);
+    overdue =
+        Optional.of(chores.every("listing-timer", Duration.ofMillis(tick), this::refuseOverdue));
   }
 
   @Override
@@ -246,14 +239,8 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   public void open(String name, Path directory) {
     ListingDevice device = add(name, directory);
     device.lane().resume(opening(device));
-    long interval = config.reports().interval().toMillis();
-    synchronized (reports) {
-      reports.setCorePoolSize(Math.max(reports.getCorePoolSize(), devices.size()));
-    }
     reporting.put(
-        name,
-        reports.scheduleWithFixedDelay(
-            () -> report(device), interval, interval, TimeUnit.MILLISECONDS));
+        name, chores.every("account-reporter", config.reports().interval(), () -> report(device)));
   }
 
   @Override
@@ -332,9 +319,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
 
   @Override
   public boolean release(String name, String why) {
-    Future<?> passes = reporting.remove(name);
+    Chore passes = reporting.remove(name);
     if (passes != null) {
-      passes.cancel(false);
+      passes.close();
     }
     ListingDevice device = devices.get(name);
     return device == null || device.release(why, STOP_LIMIT);
@@ -525,7 +512,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   @Override
   public void close() {
     buckets.close();
-    reports.shutdown();
+    reporting.values().forEach(Chore::close);
     List<Thread> closing =
         devices.values().stream()
             .map(
@@ -539,12 +526,15 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       for (Thread device : closing) {
         device.join();
       }
-      if (!reports.awaitTermination(PASS_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-        LOG.warn("a pass of account reports does not end");
+      long until = System.nanoTime() + PASS_LIMIT.toNanos();
+      for (Chore passes : reporting.values()) {
+        if (!passes.join(Duration.ofNanos(until - System.nanoTime()))) {
+          LOG.warn("a pass of account reports does not end");
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    timer.shutdown();
+    overdue.ifPresent(Chore::close);
   }
 }

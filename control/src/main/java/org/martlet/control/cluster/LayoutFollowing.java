@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
+import org.martlet.common.runtime.Chore;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Member;
@@ -18,38 +19,30 @@ import org.slf4j.LoggerFactory;
 /// Regularly asks a few machines for a newer copy of the record, and so for newer rings: this
 /// machine may have been away when they were sent. Without a copy, it asks nobody.
 ///
-/// - Threads: one of its own.
+/// - Threads: a chore.
 public final class LayoutFollowing implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutFollowing.class);
   private static final int ASKED = 4;
 
   private final Cluster cluster;
   private final LayoutCopies copies;
-  private final Thread thread = Thread.ofPlatform().daemon().name("layout").unstarted(this::run);
+  private final Chore chore;
   private String complaint = "";
 
   private LayoutFollowing(Cluster cluster, HttpClient client) {
     this.cluster = cluster;
     this.copies =
         new LayoutCopies(cluster, NodeClient.over(client, cluster, Duration.ofSeconds(10)));
+    this.chore = cluster.timing().chores().repeat("layout", Duration.ZERO, this::takeTurn);
   }
 
   public static LayoutFollowing start(Cluster cluster, HttpClient client) {
-    LayoutFollowing following = new LayoutFollowing(cluster, client);
-    following.thread.start();
-    return following;
+    return new LayoutFollowing(cluster, client);
   }
 
-  private void run() {
-    while (true) {
-      try {
-        look();
-        Thread.sleep(
-            RingFetching.pause(cluster.ringSources().interval(), ThreadLocalRandom.current()));
-      } catch (InterruptedException e) {
-        return;
-      }
-    }
+  private Duration takeTurn() {
+    look();
+    return RingFetching.pause(cluster.ringSources().interval(), ThreadLocalRandom.current());
   }
 
   private void look() {
@@ -80,6 +73,6 @@ public final class LayoutFollowing implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    chore.abort();
   }
 }

@@ -48,14 +48,24 @@ public final class NodeClient implements AutoCloseable {
 
   /// @param answer how long a server may take to begin its answer
   public NodeClient(Cluster cluster, Duration answer) {
-    EventLoops loops = EventLoops.start();
+    this(cluster, answer, EventLoops.start(), true);
+  }
+
+  /// One with connections of its own, on the event loops of a server.
+  public NodeClient(Cluster cluster, Duration answer, EventLoops borrowed) {
+    this(cluster, answer, borrowed, false);
+  }
+
+  private NodeClient(Cluster cluster, Duration answer, EventLoops loops, boolean ownsLoops) {
     this.timeouts = timeouts(answer);
     this.signature = cluster.signature(cluster.timing());
     this.client = cluster.client(loops, new SimpleMeterRegistry());
     this.closing =
         () -> {
           client.close();
-          loops.close();
+          if (ownsLoops) {
+            loops.close();
+          }
         };
   }
 

@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,7 @@ import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.Probations;
 import org.martlet.common.device.ServedDevices;
 import org.martlet.common.disk.Disk;
+import org.martlet.common.runtime.Chore;
 import org.martlet.common.runtime.FatalErrors;
 import org.martlet.control.fast.FastDrives;
 import org.martlet.control.witness.Witnesses;
@@ -62,9 +64,12 @@ public final class DeviceWatch implements AutoCloseable {
   private final Duration patience;
   private final Map<String, Place> places = new ConcurrentHashMap<>();
   private final Set<String> taken = ConcurrentHashMap.newKeySet();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("devices").factory());
+
+  /// Has no thread until an operator asks for something.
+  private final ExecutorService requests =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("devices").factory());
+
+  private volatile Optional<Chore> looks = Optional.empty();
   private volatile @Nullable DeviceWork background;
 
   /// @param cluster its id
@@ -151,7 +156,7 @@ public final class DeviceWatch implements AutoCloseable {
         (name, place) -> {
           boolean wasIdle = place.steps().get() == 0;
           CompletableFuture<Outcome> outcome = on(name, done);
-          if (wasIdle || timer.isShutdown()) {
+          if (wasIdle || requests.isShutdown()) {
             awaited.put(name, outcome);
           }
         });
@@ -172,17 +177,15 @@ public final class DeviceWatch implements AutoCloseable {
 
   /// Starts the background work on the open devices, and follows all changes from now on. Call this
   /// once, after [#serve].
-  @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
   public void follow(DeviceWork work) {
     background = work;
     // Every step ends with the start of the work.
     startWith(slot -> {});
-    long pause = INTERVAL.toMillis();
-    timer.scheduleWithFixedDelay(this::lookAround, pause, pause, TimeUnit.MILLISECONDS);
+    looks = Optional.of(witnesses.chores().every("devices", INTERVAL, this::lookAround));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // slots report their own failures
-  private void lookAround() {
+  private synchronized void lookAround() {
     Set<String> there = discover();
     places.forEach(
         (name, place) -> {
@@ -199,7 +202,7 @@ public final class DeviceWatch implements AutoCloseable {
   }
 
   /// Touches no device: the entries are only listed.
-  private Set<String> discover() {
+  private synchronized Set<String> discover() {
     try {
       Set<String> there = Set.copyOf(disk.list(devices.root()));
       there.stream()
@@ -252,10 +255,10 @@ public final class DeviceWatch implements AutoCloseable {
   }
 
   private CompletableFuture<Outcome> asked(String name, Predicate<DeviceSlot> step) {
-    if (background == null || timer.isShutdown()) {
+    if (background == null || requests.isShutdown()) {
       return CompletableFuture.completedFuture(Outcome.BUSY);
     }
-    return CompletableFuture.runAsync(this::discover, timer).thenCompose(seen -> on(name, step));
+    return CompletableFuture.runAsync(this::discover, requests).thenCompose(seen -> on(name, step));
   }
 
   private CompletableFuture<Outcome> on(String name, Predicate<DeviceSlot> step) {
@@ -299,8 +302,9 @@ public final class DeviceWatch implements AutoCloseable {
   /// files that it uses.
   @Override
   public void close() {
-    boolean hasServed = background != null && !timer.isShutdown();
-    timer.shutdown();
+    boolean hasServed = background != null && !requests.isShutdown();
+    looks.ifPresent(Chore::close);
+    requests.shutdown();
     witnesses.close();
     if (hasServed) {
       stampForTheLastTime();

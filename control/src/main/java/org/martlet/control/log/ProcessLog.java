@@ -214,10 +214,9 @@ public final class ProcessLog implements AutoCloseable {
     timer.shutdownNow();
   }
 
-  /// Has no thread until there is work.
+  /// Its task only queues lines, so it needs no platform thread.
   private static ScheduledExecutorService timer() {
-    return Executors.newSingleThreadScheduledExecutor(
-        Thread.ofPlatform().daemon().name("log").factory());
+    return Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("log").factory());
   }
 
   /// While one thread starts SLF4J, it holds this lock, and all others would get a substitute.

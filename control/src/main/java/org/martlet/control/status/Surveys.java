@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import com.google.common.base.Stopwatch;
 import com.google.common.collect.Comparators;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -9,15 +10,15 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.job.JobStatus;
 import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
@@ -44,7 +45,9 @@ public final class Surveys implements AutoCloseable {
   private static final Duration WANTED = Duration.ofMinutes(3);
 
   /// Also before the first sample: devices that have just started may not have reported yet.
-  private static final int CAPACITY_MINUTES = 15;
+  private static final Duration CAPACITY_INTERVAL = Duration.ofMinutes(15);
+
+  private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final Cluster cluster;
   private final InstantSource clock;
@@ -54,9 +57,7 @@ public final class Surveys implements AutoCloseable {
   private final Function<Duration, NodeClient> clients;
   private final CapacityHistory capacity;
   private final CopyMeters copies;
-  private final ScheduledExecutorService minutes =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("surveys").factory());
+  private final List<Chore> chores = new CopyOnWriteArrayList<>();
   private @Nullable StorageNodes nodes;
   private @Nullable ClusterStatus last;
   private List<ClusterStatus.Proxy> proxies = List.of();
@@ -91,17 +92,22 @@ public final class Surveys implements AutoCloseable {
   }
 
   /// Starts to look at the cluster every minute.
-  @SuppressWarnings("FutureReturnValueIgnored") // the thread ends with this
   public synchronized void watch() {
     if (!watching) {
       watching = true;
       copies.registerNew();
       history.begin(clock.instant());
       traffic.since(List.of());
-      minutes.scheduleAtFixedRate(this::minute, 1, 1, TimeUnit.MINUTES);
-      minutes.scheduleWithFixedDelay(
-          this::keepCapacity, CAPACITY_MINUTES, CAPACITY_MINUTES, TimeUnit.MINUTES);
+      Chores timer = cluster.timing().chores();
+      chores.add(timer.repeat("surveys", MINUTE, this::restOfMinute));
+      chores.add(timer.every("capacity", CAPACITY_INTERVAL, this::keepCapacity));
     }
+  }
+
+  private Duration restOfMinute() {
+    Stopwatch taking = Stopwatch.createStarted();
+    minute();
+    return Comparators.max(Duration.ZERO, MINUTE.minus(taking.elapsed()));
   }
 
   /// The output of `martlet status --json`.
@@ -282,9 +288,11 @@ public final class Surveys implements AutoCloseable {
 
   @Override
   public void close() {
-    minutes.shutdownNow();
+    chores.forEach(Chore::abort);
     surveyor.close();
     synchronized (this) {
+      watching = true; // So nothing begins any more.
+      chores.forEach(Chore::abort);
       if (nodes != null) {
         nodes.close();
       }

@@ -4,10 +4,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.http.Bodies;
@@ -24,7 +24,8 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.ring.RingSeal;
-import org.martlet.common.runtime.FatalErrors;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.cluster.NodeClient;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// The witness of one storage service, and its exchange with those of its neighbours:
 /// `POST /devices.stamps`, signed. Both bodies are sealed as rings are.
 ///
-/// - Threads: one of its own, between [#start] and [#close]; requests never block.
+/// - Threads: a chore, between [#start] and [#close]; requests never block.
 public final class Witnesses implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Witnesses.class);
   private static final String PATH = "/devices.stamps";
@@ -52,13 +53,14 @@ public final class Witnesses implements AutoCloseable {
   private final BackendSignature signature;
   private final RingSeal seal;
   private final ClockWatch time;
-  private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<Endpoint> asked = ConcurrentHashMap.newKeySet();
 
   /// The neighbours that answered last time, with the [Witness#runs] that they have heard of.
   private final Map<Endpoint, Long> told = new ConcurrentHashMap<>();
 
   private volatile boolean isSettled;
+  private volatile Optional<Chore> exchanges = Optional.empty();
+  private long looks;
 
   public Witnesses(
       StampedService service,
@@ -141,37 +143,33 @@ public final class Witnesses implements AutoCloseable {
   /// Exchanges as often as disks are stamped; every second with a neighbour that has missed news,
   /// or was silent.
   public void start() {
-    Thread.ofPlatform().daemon().name("witness-" + service.name()).start(this::run);
+    exchanges =
+        Optional.of(
+            chores()
+                .repeat(
+                    "witness-" + service.name(),
+                    Duration.ZERO,
+                    () -> {
+                      askAround(++looks % StampedDisk.LOOKS_PER_STAMP == 0);
+                      return Duration.ofSeconds(1);
+                    }));
   }
 
-  private void run() {
-    try {
-      long looks = 0;
-      do {
-        askAround(++looks % StampedDisk.LOOKS_PER_STAMP == 0);
-      } while (!closed.await(1, TimeUnit.SECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  /// Those of the process.
+  public Chores chores() {
+    return time.clock().chores();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // it never fails
   private void askAround(boolean everybody) {
-    try {
-      time.look();
-      List<Endpoint> neighbours = slots.neighbours();
-      told.keySet().retainAll(neighbours);
-      for (Endpoint server : neighbours) {
-        if (!asked.contains(server)
-            && (everybody || told.getOrDefault(server, -1L) != witness.runs())) {
-          ask(server);
-        }
+    time.look();
+    List<Endpoint> neighbours = slots.neighbours();
+    told.keySet().retainAll(neighbours);
+    for (Endpoint server : neighbours) {
+      if (!asked.contains(server)
+          && (everybody || told.getOrDefault(server, -1L) != witness.runs())) {
+        ask(server);
       }
-    } catch (RuntimeException | Error e) {
-      if (closed.getCount() > 0) {
-        LOG.error("the exchange of stamps failed; the server will try again", e);
-      }
-      FatalErrors.passOn(e);
     }
   }
 
@@ -257,6 +255,6 @@ public final class Witnesses implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    exchanges.ifPresent(Chore::close);
   }
 }

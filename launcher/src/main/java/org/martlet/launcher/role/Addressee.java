@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.martlet.common.http.HttpHandler;
@@ -50,11 +49,10 @@ final class Addressee {
 
   /// Finds out which addresses belong to which machine, now and regularly. Slow look-ups of names
   /// do not delay the start of a server: until they are done, nothing is refused.
-  ///
-  /// @param lookups may block
-  @SuppressWarnings("FutureReturnValueIgnored") // refreshing reports its own failures
-  void follow(ScheduledExecutorService lookups) {
-    ScheduledFuture<?> first = lookups.schedule(this::refresh, 0, TimeUnit.SECONDS);
+  void follow(SharedRuntime runtime) {
+    Future<?> first =
+        CompletableFuture.runAsync(
+            this::refresh, Thread.ofPlatform().daemon().name("lookups")::start);
     try {
       first.get(FIRST_LOOKUP.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -64,12 +62,11 @@ final class Addressee {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    long period = INTERVAL.toMillis();
-    lookups.scheduleWithFixedDelay(this::refresh, period, period, TimeUnit.MILLISECONDS);
+    runtime.every("lookups", INTERVAL, this::refresh);
   }
 
   /// Finds out again which addresses belong to which machine.
-  void refresh() {
+  synchronized void refresh() {
     try {
       here.refresh();
     } catch (IOException e) {

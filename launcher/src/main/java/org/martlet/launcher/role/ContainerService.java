@@ -208,7 +208,7 @@ final class ContainerService implements AutoCloseable {
 
   private static Addressee addressee(LocalDevices here, RingHolder ring, SharedRuntime runtime) {
     Addressee addressee = new Addressee(here, List.of(ring));
-    addressee.follow(runtime.lookups());
+    addressee.follow(runtime);
     return addressee;
   }
 

@@ -62,7 +62,7 @@ public record ControlPlane(
             runtime.log(),
             runtime.clock(),
             CapacityHistory.in(own),
-            patience -> new NodeClient(cluster, patience)),
+            patience -> new NodeClient(cluster, patience, runtime.loops())),
         new AccountSurvey(cluster, runtime.clock()),
         new Lookups(cluster, () -> names),
         new LogLevels(cluster),

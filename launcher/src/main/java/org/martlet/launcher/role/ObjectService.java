@@ -81,7 +81,7 @@ final class ObjectService implements AutoCloseable {
     DeviceDirectories.check(config.devices());
     LocalDevices here = new LocalDevices(config.http().host(), config.http().port());
     Addressee addressee = new Addressee(here, cluster.objectServerRings());
-    addressee.follow(runtime.lookups());
+    addressee.follow(runtime);
     Optional<ServerTls> tls = runtime.certificates().open(config.tls());
     ObjectServer server =
         new ObjectServer(

@@ -2,6 +2,7 @@ package org.martlet.launcher.role;
 
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.Gauge;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,6 +33,7 @@ import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.runtime.Chore;
 import org.martlet.common.runtime.Metrics;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.TimestampSource;
@@ -63,7 +65,7 @@ import org.martlet.control.trace.TracePage;
 /// Closed last, after every server that uses it.
 public final class SharedRuntime implements AutoCloseable {
   private static final int FILES_WAITING = 64;
-  private static final int FILES_IDLE_SECONDS = 60;
+  private static final int FILES_IDLE_SECONDS = 5;
 
   private final Timing clock;
   private final TimestampSource timestamps;
@@ -100,19 +102,12 @@ public final class SharedRuntime implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("timer").factory());
 
-  /// For nothing else, so that no slow disk or name server delays a timeout.
-  private final ScheduledExecutorService timeouts =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("timeouts").factory());
-
-  private final ScheduledExecutorService lookups =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("lookups").factory());
+  private final Chore timeouts;
+  private final List<Chore> chores = new CopyOnWriteArrayList<>();
 
   /// @param memory of the databases
   /// @param cluster whose rings the process sends and receives
   /// @param log the one whose levels can be set over the network
-  @SuppressWarnings("FutureReturnValueIgnored") // the threads end with this
   public SharedRuntime(
       KeyValueConfig memory, Cluster cluster, ProcessLog log, AuditConfig auditing) {
     this.clock = cluster.timing();
@@ -134,7 +129,7 @@ public final class SharedRuntime implements AutoCloseable {
     this.loops = EventLoops.start();
     this.local = new LocalClient(cluster.client(loops, metrics.registry()), Ticker.systemTicker());
     this.client = cluster.platform().transport().apply(local);
-    timeouts.scheduleWithFixedDelay(local::sweep, 1, 1, TimeUnit.SECONDS);
+    this.timeouts = clock.chores().every("timeouts", Duration.ofSeconds(1), local::sweep);
     this.certificates = new Certificates(cluster.tls(), clock, metrics.registry());
     certificates.watch(timer);
     this.databases = new KeyValueEngine(memory);
@@ -339,9 +334,9 @@ public final class SharedRuntime implements AutoCloseable {
     return timer;
   }
 
-  /// For regular work that may wait for a name server.
-  ScheduledExecutorService lookups() {
-    return lookups;
+  /// Repeats a task that may block, as long as the process serves.
+  public void every(String name, Duration pause, Runnable task) {
+    chores.add(clock.chores().every(name, pause, task));
   }
 
   @Override
@@ -350,13 +345,13 @@ public final class SharedRuntime implements AutoCloseable {
     layout.close();
     codecs.close();
     timer.shutdownNow();
-    lookups.shutdownNow();
+    chores.forEach(Chore::abort);
     files.shutdownNow();
     audit.record(AuditEntry.change("server:Stop", ""));
     audit.close();
     auditPage.close();
     client.close();
-    timeouts.shutdownNow();
+    timeouts.close();
     loops.close();
     certificates.close();
     databases.close();

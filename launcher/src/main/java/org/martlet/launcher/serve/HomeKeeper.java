@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// cluster or of other disks. Otherwise it removes the copies: a disk that leaves the building
 /// should not hold the cluster's secrets.
 ///
-/// - Threads: one of its own, because a disk may hang.
+/// - Threads: a chore, and one for the last round, because a disk may hang.
 final class HomeKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HomeKeeper.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -36,9 +36,7 @@ final class HomeKeeper implements AutoCloseable {
 
   private final Home home;
   private final Set<String> failing = new HashSet<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("home-copies").factory());
+  private volatile Optional<Chore> chore = Optional.empty();
 
   /// The state of the home that all disks have.
   private Map<Path, FileTime> copied = Map.of();
@@ -53,16 +51,14 @@ final class HomeKeeper implements AutoCloseable {
   }
 
   /// The first copies are durable on return, before any object is stored.
-  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
-  static HomeKeeper start(Home home) {
+  static HomeKeeper start(Home home, Chores chores) {
     HomeKeeper keeper = new HomeKeeper(home);
     keeper.keep();
-    long seconds = INTERVAL.toSeconds();
-    keeper.thread.scheduleWithFixedDelay(keeper::look, seconds, seconds, TimeUnit.SECONDS);
+    keeper.chore = Optional.of(chores.every("home-copies", INTERVAL, keeper::look));
     return keeper;
   }
 
-  private void look() {
+  private synchronized void look() {
     boolean isSame = !copied.isEmpty() && copied.equals(state());
     if (++looks % LOOKS_PER_ROUND == 0 || !isSame || !wasSame) {
       keep();
@@ -83,7 +79,7 @@ final class HomeKeeper implements AutoCloseable {
     }
   }
 
-  private void keep() {
+  private synchronized void keep() {
     copied = state();
     attempt(
         home.root().toString(),
@@ -120,7 +116,7 @@ final class HomeKeeper implements AutoCloseable {
       failing.remove(place);
     } catch (IOException | RuntimeException e) {
       copied = Map.of();
-      if (failing.add(place) && !thread.isShutdown()) {
+      if (failing.add(place) && chore.filter(Chore::isClosed).isEmpty()) {
         LOG.warn("the copies of the home are not up to date: {}: {}", place, Failures.inWords(e));
       }
     }
@@ -129,8 +125,7 @@ final class HomeKeeper implements AutoCloseable {
   /// A last round copies what has changed since the one before.
   @Override
   public void close() throws InterruptedException {
-    thread.execute(this::keep);
-    thread.shutdown();
-    thread.awaitTermination(INTERVAL.toSeconds(), TimeUnit.SECONDS);
+    chore.ifPresent(Chore::close);
+    Thread.ofPlatform().daemon().name("home-copies").start(this::keep).join(INTERVAL);
   }
 }

@@ -2,14 +2,12 @@ package org.martlet.launcher.serve;
 
 import com.google.common.io.MoreFiles;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
-import java.nio.file.WatchEvent;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.proxyserver.s3.BucketName;
@@ -19,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Names in the log the folders that somebody makes on a disk after its first start. At MinIO each
 /// would be a bucket.
 ///
-/// - Threads: one of its own, which the file system wakes.
+/// - Threads: a chore.
 record LateFolders(List<Path> disks) implements MachineService {
   private static final Logger LOG = LoggerFactory.getLogger(LateFolders.class);
 
@@ -27,30 +25,23 @@ record LateFolders(List<Path> disks) implements MachineService {
   private static final Pattern OWN =
       Pattern.compile("(volumes|blobs|summaries|index|quarantine|unreferenced|listings)([.-].*)?");
 
-  /// It must end with the server: at its exit, the JVM waits 300 ms for threads in system calls.
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+
   @Override
   public void start(Context context) {
-    Thread watching = Thread.ofPlatform().daemon().name("late-folders").start(this::follow);
-    context.running().add("late folders", (AutoCloseable) watching::interrupt);
+    for (Path disk : disks) {
+      Set<Path> judged = new HashSet<>();
+      context.runtime().every("late-folders", INTERVAL, () -> look(disk, judged));
+    }
   }
 
-  private void follow() {
-    try (WatchService watch = FileSystems.getDefault().newWatchService()) {
-      for (Path disk : disks) {
-        disk.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
-        MoreFiles.listFiles(disk).forEach(LateFolders::judge);
-      }
-      while (true) {
-        WatchKey key = watch.take();
-        for (WatchEvent<?> event : key.pollEvents()) {
-          if (key.watchable() instanceof Path disk && event.context() instanceof Path name) {
-            judge(disk.resolve(name));
-          }
-        }
-        key.reset();
-      }
-    } catch (IOException | InterruptedException e) {
-      LOG.debug("the disks are no longer watched", e);
+  private static void look(Path disk, Set<Path> judged) {
+    try {
+      List<Path> entries = MoreFiles.listFiles(disk);
+      judged.retainAll(Set.copyOf(entries));
+      entries.stream().filter(judged::add).forEach(LateFolders::judge);
+    } catch (IOException e) {
+      LOG.debug("cannot look for folders in {} now", disk, e);
     }
   }
 

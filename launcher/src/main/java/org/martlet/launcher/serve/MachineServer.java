@@ -21,6 +21,7 @@ import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.http.server.ServerTls;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.WitnessedClock;
@@ -226,8 +227,9 @@ public final class MachineServer {
   /// @return what to do when the servers are ready
   private Runnable start(Context context, FirstUser user, PrintWriter out) throws IOException {
     Home home = context.home();
-    context.running().add("copies of the home", HomeKeeper.start(home));
-    context.running().add("records on the disks", RecordKeeper.start(home));
+    Chores chores = context.runtime().clock().chores();
+    context.running().add("copies of the home", HomeKeeper.start(home, chores));
+    context.running().add("records on the disks", RecordKeeper.start(home, chores));
     for (MachineService service : services) {
       context.runtime().mount(behind -> service.before(behind, context));
     }

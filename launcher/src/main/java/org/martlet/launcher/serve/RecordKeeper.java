@@ -7,12 +7,13 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.machine.DiskRecord;
 import org.martlet.control.machine.Disks;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps a [DiskRecord] on every disk of the machine.
 ///
-/// - Threads: one that looks at the home, and at most one for each disk, which may hang.
+/// - Threads: a chore that looks at the home, and at most one for each disk, which may hang.
 final class RecordKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RecordKeeper.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -41,9 +42,7 @@ final class RecordKeeper implements AutoCloseable {
   private final Map<String, CompletableFuture<?>> writing = new ConcurrentHashMap<>();
   private final Map<MachineDisk, List<FileTime>> written = new ConcurrentHashMap<>();
   private final Map<String, String> complaints = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("disk-records").factory());
+  private volatile Optional<Chore> chore = Optional.empty();
   private List<FileTime> seen = List.of();
   private List<MachineDisk> disks = List.of();
   private long looks;
@@ -53,13 +52,11 @@ final class RecordKeeper implements AutoCloseable {
   }
 
   /// The first records are durable on return, except on disks that hang or fail.
-  @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
-  static RecordKeeper start(Home home) {
+  static RecordKeeper start(Home home, Chores chores) {
     RecordKeeper keeper = new RecordKeeper(home);
     keeper.look();
     keeper.awaitWrites();
-    long pause = INTERVAL.toMillis();
-    keeper.thread.scheduleWithFixedDelay(keeper::look, pause, pause, TimeUnit.MILLISECONDS);
+    keeper.chore = Optional.of(chores.every("disk-records", INTERVAL, keeper::look));
     return keeper;
   }
 
@@ -137,7 +134,7 @@ final class RecordKeeper implements AutoCloseable {
   /// A last round copies what has changed since the one before.
   @Override
   public synchronized void close() {
-    thread.shutdown();
+    chore.ifPresent(Chore::close);
     awaitWrites();
     seen = List.of();
     look();

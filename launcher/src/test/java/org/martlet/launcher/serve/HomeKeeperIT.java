@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.runtime.Chores;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
 import org.martlet.control.machine.Network;
@@ -22,11 +23,11 @@ class HomeKeeperIT {
     Home home = new Home(root.resolve(place));
     Path second = root.resolve("d2");
     Setup.found(home, Network.ALONE, Optional.empty(), List.of(root.resolve("d1"), second));
-    HomeKeeper.start(home).close();
+    HomeKeeper.start(home, new Chores()).close();
     byte[] ring = Files.readAllBytes(home.ring(RingKind.OBJECT));
 
     Files.writeString(home.ring(RingKind.OBJECT), "rot");
-    HomeKeeper.start(home).close();
+    HomeKeeper.start(home, new Chores()).close();
 
     assertThat(HomeCopies.on(second).ring(RingKind.OBJECT)).hasBinaryContent(ring);
     assertThat(HomeCopies.on(second).clusterFile()).hasSameTextualContentAs(home.clusterFile());

@@ -3,8 +3,6 @@ package org.martlet.objectserver.server;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.budget.Priority;
@@ -24,8 +22,9 @@ import org.martlet.common.protocol.PeerPath;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.roots.RootQuestion;
 import org.martlet.common.roots.Roots;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.Pipes;
-import org.martlet.common.runtime.Timers;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxConfig;
@@ -89,7 +88,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   private final FragmentHandler fragments;
   private final ReconHandler recon;
   private final InspectionHandler inspections;
-  private final ScheduledExecutorService timer;
+  private final Chore overdue;
   private final Pipes pipes = new Pipes(PIPES);
 
   /// Begins without [#devices].
@@ -146,10 +145,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     this.recon =
         new ReconHandler(
             version(), devices.opened(), devices.unopened(), outbox, surroundings.metrics());
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("object-timer").factory());
-    start(meters, limits.queueWait());
+    this.overdue = start(meters, limits.queueWait());
   }
 
   /// The devices that it serves.
@@ -211,16 +207,17 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   }
 
   /// A request that begins to wait during a rest is seen before it is overdue.
-  private void start(DeviceMeters meters, Duration queueWait) {
+  private Chore start(DeviceMeters meters, Duration queueWait) {
     Duration rest = Comparators.max(SWEEP, Comparators.min(queueWait, REST));
-    Timers.repeat(
-        timer,
-        SWEEP,
-        () -> {
-          devices.refuseOverdue();
-          meters.followPolicies(devices.opened());
-          return devices.opened().stream().anyMatch(Device::hasWaitingWork) ? SWEEP : rest;
-        });
+    return Chores.of(surroundings.clock())
+        .repeat(
+            "object-timer",
+            SWEEP,
+            () -> {
+              devices.refuseOverdue();
+              meters.followPolicies(devices.opened());
+              return devices.opened().stream().anyMatch(Device::hasWaitingWork) ? SWEEP : rest;
+            });
   }
 
   private static String version() {
@@ -363,7 +360,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   @Override
   public void close() {
     outbox.close();
-    timer.shutdown();
+    overdue.close();
     inspections.close(INSPECTION_STOP);
     devices.close();
     pipes.close();

@@ -2,17 +2,22 @@ package org.martlet.storageservice.keystore;
 
 import com.google.common.base.Ticker;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.keymanager.KeyManager;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.container.Failure;
@@ -51,9 +56,12 @@ public final class KeyServices implements AutoCloseable {
   private final KeyWatch watch;
   private final StoredScopeKeys keys;
   private final KeyMaintenance maintenance;
-  private final ScheduledExecutorService watcher =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("key-watch").factory());
+  private final Chores timer;
+  private final List<Chore> chores = new CopyOnWriteArrayList<>();
+
+  /// Has no thread until somebody waits for it.
+  private final ExecutorService watcher =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("key-watch").factory());
 
   /// @param clients by the names of the configured managers; closed with this
   public KeyServices(
@@ -62,6 +70,7 @@ public final class KeyServices implements AutoCloseable {
       Places places,
       Environment process) {
     this.config = config;
+    this.timer = Chores.of(process.clock);
     this.managers = new Managers(clients, new KeyMeters(process.meters));
     KeyObjects objects = new KeyObjects(places.keys, places.anyKeys, new KeyIndex(places.state));
     this.roster = new ProxyRoster(places.state, config, process.name, process.clock);
@@ -95,10 +104,9 @@ public final class KeyServices implements AutoCloseable {
   }
 
   /// Begins to look for problems, and to tell other proxies of this one.
-  @SuppressWarnings("FutureReturnValueIgnored") // the tasks throw nothing, and end with close
   public void startWatching() {
-    watcher.scheduleWithFixedDelay(watch::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
-    watcher.scheduleWithFixedDelay(keys::sweep, 1, 1, TimeUnit.MINUTES);
+    chores.add(timer.every("key-watch", Duration.ofSeconds(TICK_SECONDS), watch::tick));
+    chores.add(timer.every("key-sweep", Duration.ofMinutes(1), keys::sweep));
   }
 
   /// Waits for a new round of the watch.
@@ -122,10 +130,20 @@ public final class KeyServices implements AutoCloseable {
     }
   }
 
+  /// A round that is under way could announce this proxy again.
+  private boolean leave() throws InterruptedException {
+    for (Chore chore : chores) {
+      chore.join(Duration.ofSeconds(LEAVE_SECONDS));
+    }
+    roster.leave();
+    return true;
+  }
+
   @Override
   public void close() {
+    chores.forEach(Chore::close);
     try {
-      Future<?> left = watcher.submit(roster::leave);
+      Future<?> left = watcher.submit(this::leave);
       watcher.shutdown();
       left.get(LEAVE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
@@ -133,6 +151,7 @@ public final class KeyServices implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
+      chores.forEach(Chore::abort);
       watcher.shutdownNow();
       managers.close();
     }

@@ -23,7 +23,7 @@ import tools.jackson.databind.annotation.JsonNaming;
 ///
 /// Storage servers that fail are no problem of this kind: `martlet status` knows them.
 ///
-/// Threads: any, but one for [#tick] and [#round], which read files.
+/// Threads: any; [#tick] and [#round] read files, one at a time.
 public final class KeyWatch {
   static final Duration INTERVAL = Duration.ofSeconds(30);
 
@@ -84,7 +84,7 @@ public final class KeyWatch {
   }
 
   /// Makes a round if it is due. In between, other proxies learn of a changed key file.
-  void tick() {
+  synchronized void tick() {
     try {
       if (Duration.between(lastRound, clock.instant()).abs().compareTo(INTERVAL) >= 0) {
         round();
@@ -101,7 +101,7 @@ public final class KeyWatch {
   }
 
   /// A cluster that has never encrypted anything gets no write from this.
-  void round() throws InterruptedException {
+  synchronized void round() throws InterruptedException {
     lastRound = clock.instant();
     Round round = new Round();
     FewAtOnce.each(config.masters(), AT_ONCE, round::probe);

@@ -1,18 +1,18 @@
 package org.martlet.containerserver.server.usage;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.martlet.common.model.ObjectHash;
+import org.martlet.common.runtime.Chore;
+import org.martlet.common.runtime.Chores;
 import org.martlet.containerserver.listing.ListingStore;
 import org.martlet.containerserver.server.device.DeviceState;
 import org.martlet.containerserver.server.device.ListingDevice;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps the metrics of the buckets of which this process has a primary. It sends no request and
 /// writes nothing. Of several primaries here, the first one that serves counts a bucket.
 ///
-/// - Threads: its own, which never waits for a device: those read within their budget for services.
+/// - Threads: a chore, which never waits for a device: those read within their budget for services.
 public final class BucketMetrics implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BucketMetrics.class);
 
@@ -33,9 +33,7 @@ public final class BucketMetrics implements AutoCloseable {
   private final MeterRegistry registry;
   private final Map<ListingStore, UsageScan> scans = new HashMap<>();
   private final Map<UsageScan, Future<?>> steps = new HashMap<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("bucket-metrics").factory());
+  private volatile Optional<Chore> updates = Optional.empty();
 
   /// @param devices a view that follows the server's
   public BucketMetrics(
@@ -49,12 +47,18 @@ public final class BucketMetrics implements AutoCloseable {
     this.registry = registry;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the task logs its failures
-  public void start() {
+  public void start(Chores chores) {
     if (config.limit() > 0) {
       BucketGauges gauges = new BucketGauges(registry);
-      timer.scheduleWithFixedDelay(
-          () -> update(gauges), 0, config.interval().toMillis(), TimeUnit.MILLISECONDS);
+      updates =
+          Optional.of(
+              chores.repeat(
+                  "bucket-metrics",
+                  Duration.ZERO,
+                  () -> {
+                    update(gauges);
+                    return config.interval();
+                  }));
     }
   }
 
@@ -96,6 +100,6 @@ public final class BucketMetrics implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdown();
+    updates.ifPresent(Chore::close);
   }
 }
