@@ -7,6 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +20,17 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /// What the start and the rest of a server with one disk cost, as counts. The limits of the rest
-// are
-/// a third above what was measured. A change that needs more raises them, and says in its commit
-/// what for.
+/// are a little above what was measured. A change that needs more raises them, and says in its
+/// commit what for.
 @Tag("resources")
 class LightServerIT {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration SAMPLE = Duration.ofSeconds(3);
+  private static final Pattern REQUEST =
+      Pattern.compile("martlet\\.(?:object|container|account)\\.access [^\"]*\"(\\w+ [^ ?\"]*)");
+
+  /// The threads that serve this test's measuring.
+  private static final Pattern MEASURING = Pattern.compile("^(RMI|JMX|Attach)");
 
   @TempDir Path work;
 
@@ -64,19 +73,64 @@ class LightServerIT {
     assumeThat(ProcessCosts.canBeCounted()).as("wake-ups are counted in /proc").isTrue();
     String options = MartletProcess.QUICK_START + " -XX:ActiveProcessorCount=2";
     try (Machine machine = machine("127.82.0.2", options)) {
-      serve(machine);
+      serve(machine.set("MARTLET_CLUSTER__LOG__LEVELS", accessLogs()));
+      MartletProcess server = machine.server();
       Cost minute;
-      try (ProcessCosts costs = new ProcessCosts(machine.server())) {
-        Thread.sleep(MINUTE.plusSeconds(5));
+      long threads;
+      int logged;
+      try (ProcessCosts costs = new ProcessCosts(server)) {
+        Thread.sleep(MINUTE.plusSeconds(15));
+        logged = server.output().length();
         costs.begin();
-        Thread.sleep(MINUTE);
+        threads = usualThreadsDuringAMinute(server);
         minute = costs.end();
       }
+      List<String> requests =
+          REQUEST
+              .matcher(server.output().substring(logged))
+              .results()
+              .map(one -> one.group(1))
+              .toList();
       long wakeUps = minute.hops() / MINUTE.toSeconds();
       long kilobytes = minute.bytes() / MINUTE.toSeconds() / 1000;
-      System.out.printf("idle: %d wake-ups and %d kB a second%n", wakeUps, kilobytes);
-      assertThat(wakeUps).isLessThan(38);
-      assertThat(kilobytes).isLessThan(290);
+      System.out.printf(
+          "idle: %d threads, %d wake-ups and %d kB a second, %d requests: %s%n",
+          threads, wakeUps, kilobytes, requests.size(), requests);
+      assertThat(threads).isLessThan(42);
+      assertThat(wakeUps).isLessThan(28);
+      assertThat(kilobytes).isLessThan(150);
+      assertThat(requests).isNotEmpty().hasSizeLessThan(30);
+      assertThat(requests)
+          .as("for the cluster's own accounts")
+          .filteredOn(one -> one.matches(".*/\\d+/\\..*"))
+          .hasSizeLessThanOrEqualTo(3);
+    }
+  }
+
+  private static String accessLogs() {
+    return Stream.of("object", "container", "account")
+        .map(service -> "\"martlet." + service + ".access = debug\"")
+        .toList()
+        .toString();
+  }
+
+  /// The median: threads come and go with their work.
+  private static long usualThreadsDuringAMinute(MartletProcess server) throws Exception {
+    List<Long> counts = new ArrayList<>();
+    while (counts.size() < MINUTE.dividedBy(SAMPLE)) {
+      Thread.sleep(SAMPLE);
+      try (Stream<Path> threads = Files.list(Path.of("/proc/" + server.pid() + "/task"))) {
+        counts.add(threads.filter(LightServerIT::isOfTheServer).count());
+      }
+    }
+    return counts.stream().sorted().toList().get(counts.size() / 2);
+  }
+
+  private static boolean isOfTheServer(Path thread) {
+    try {
+      return !MEASURING.matcher(Files.readString(thread.resolve("comm"))).find();
+    } catch (IOException ended) {
+      return false;
     }
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
+import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
 import org.martlet.e2e.SwiftClient;
 
@@ -35,6 +36,7 @@ class IdleMachineIT {
   private static final Duration AFTER_WRITES = Duration.ofSeconds(75);
 
   @TempDir Path work;
+  @TempDir Path traces;
 
   private MartletProcess serve() {
     Map<String, String> variables = new HashMap<>(MartletProcess.NO_RESERVE);
@@ -59,7 +61,7 @@ class IdleMachineIT {
   }
 
   @Test
-  void itSendsUnder300RequestsAndWritesNoDisk() throws IOException {
+  void itSendsUnder300RequestsAndNeitherWritesNorFlushesADisk() throws Exception {
     try (MartletProcess server = serve()) {
       server.await(Pattern.compile("^  home "));
       String home = work.resolve("d1").toString();
@@ -77,7 +79,7 @@ class IdleMachineIT {
 
       Map<Path, FileTime> before = files();
       int logged = server.output().length();
-      Waiting.pause(Duration.ofMinutes(1));
+      List<String> flushes = flushesDuringAMinute(server);
       String minute = server.output().substring(logged);
       Map<Path, FileTime> after = files();
       Multiset<String> requests =
@@ -93,7 +95,27 @@ class IdleMachineIT {
       assertThat(Sets.symmetricDifference(before.entrySet(), after.entrySet()))
           .as("written")
           .isEmpty();
+      assertThat(flushes).isEmpty();
     }
+  }
+
+  /// A flush wakes a disk also if no file has changed. Without strace, none is seen.
+  private List<String> flushesDuringAMinute(MartletProcess server) throws Exception {
+    if (!Ext4Image.isInstalled("strace")) {
+      Waiting.pause(Duration.ofMinutes(1));
+      return List.of();
+    }
+    Path trace = traces.resolve("flushes");
+    Process strace =
+        new ProcessBuilder("strace", "-fy", "-e", "trace=/sync", "-p", "" + server.pid())
+            .redirectError(trace.toFile())
+            .start();
+    Waiting.pause(Duration.ofMinutes(1));
+    strace.destroy();
+    strace.waitFor();
+    List<String> lines = Files.readAllLines(trace);
+    assertThat(lines).anyMatch(line -> line.contains("attached"));
+    return lines.stream().filter(line -> line.contains("sync")).toList();
   }
 
   /// Directories, too: a file that has come and gone changes their time.
