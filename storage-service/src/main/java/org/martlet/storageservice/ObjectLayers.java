@@ -35,6 +35,7 @@ import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.InPlaceEncrypter;
 import org.martlet.storageservice.object.InPlaceMover;
 import org.martlet.storageservice.object.Intake;
+import org.martlet.storageservice.object.KeepingStore;
 import org.martlet.storageservice.object.Mover;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectAcls;
@@ -124,12 +125,13 @@ public record ObjectLayers(
         new ReplicatedStore(reader, writer, config, heap).keeping(ledgers, holds, timestamps);
     CodingStore coded = new CodingStore(replicated, coding, config, timestamps, heap);
     DefaultEncryption defaults = new DefaultEncryption(access, keys);
-    EncryptingStore store =
-        new EncryptingStore(coded, new Seals(keys, new SecureRandom()), defaults, timestamps, heap);
+    Seals seals = new Seals(keys, new SecureRandom());
+    EncryptingStore store = new EncryptingStore(coded, seals, defaults, timestamps, heap);
     Intake intake = new Intake(maxSize, Md5Groups.onOwnThreads());
     VersionLocks locks =
         new VersionLocks(new ObjectLockProtocol(cluster, timestamps, new Backoff()));
-    RacingWrites racing = new RacingWrites(access, cluster, store, writer, locks);
+    KeepingStore keeping = new KeepingStore(store, coded, writer, seals, defaults, config);
+    RacingWrites racing = new RacingWrites(access, cluster, keeping, writer, locks);
     PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
     Objects linked =
         new StampedCopies(new SymlinkObjects(plain), new CopyStamps(cluster, timestamps));

@@ -40,6 +40,7 @@ public final class CommandCodec {
   private static final String ETAG = "ETag";
   private static final String IF_NONE_MATCH = "If-None-Match";
   private static final String IF_DELETE_AT = "X-If-Delete-At";
+  private static final String KEPT = "kept";
   private static final String SUSPENDED = "suspended";
   private static final String TRAILERS = "trailers";
   private static final String TRUE = "true";
@@ -200,6 +201,9 @@ public final class CommandCodec {
     transfer.checksums().ifPresent(checksums -> write(checksums, to));
     if (transfer.hasTrailers()) {
       to.add(BackendHeaders.COMMIT, TRAILERS);
+    } else if (transfer.isKept()) {
+      // Earlier releases refuse a value that they do not know.
+      to.add(BackendHeaders.COMMIT, KEPT);
     }
     transfer.lengthHint().ifPresent(length -> to.set(BackendHeaders.LENGTH_HINT, length));
     transfer.etag().ifPresent(etag -> to.add(ETAG, etag));
@@ -400,20 +404,25 @@ public final class CommandCodec {
 
   private static Transfer transfer(Headers from) {
     @Nullable String commit = from.get(BackendHeaders.COMMIT);
+    @Nullable String hint = from.get(BackendHeaders.LENGTH_HINT);
+    if (KEPT.equals(commit) && hint != null) {
+      return Transfer.kept(
+          checksums(from, 400).md5(), BackendFields.number(BackendHeaders.LENGTH_HINT, hint, 18));
+    }
     if (commit != null && !commit.equals(TRAILERS)) {
       throw new Refused(400, BackendHeaders.COMMIT + " is not understood");
     }
     boolean isKnown =
         commit == null
             && (from.contains(BackendHeaders.ETAG) || from.contains(BackendHeaders.CRC32C));
-    @Nullable String hint = from.get(BackendHeaders.LENGTH_HINT);
     return new Transfer(
         isKnown ? Optional.of(checksums(from, 400)) : Optional.empty(),
         commit != null,
         hint == null
             ? OptionalLong.empty()
             : OptionalLong.of(BackendFields.number(BackendHeaders.LENGTH_HINT, hint, 18)),
-        Optional.ofNullable(from.get(ETAG)));
+        Optional.ofNullable(from.get(ETAG)),
+        false);
   }
 
   /// @param missing the status if one of them is missing

@@ -452,12 +452,16 @@ class CommandCodecTest {
   }
 
   private static Transfer transfer(Random random) {
+    if (random.nextInt(8) == 0) {
+      return Transfer.kept(HI.md5(), random.nextLong(1L << 50));
+    }
     Optional<Checksums> checksums = maybe(random, new Checksums(HI.md5(), random.nextInt()));
     return new Transfer(
         checksums,
         checksums.isEmpty() && random.nextBoolean(),
         random.nextBoolean() ? OptionalLong.empty() : OptionalLong.of(random.nextLong(1L << 50)),
-        maybe(random, HI.md5()));
+        maybe(random, HI.md5()),
+        false);
   }
 
   private static Timestamp clock(Random random) {

@@ -3,7 +3,9 @@ package org.martlet.objectserver.state;
 import com.google.common.primitives.UnsignedLongs;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
@@ -55,6 +57,21 @@ public final class Forms {
   public static String shownEtag(DataVersion body) {
     String kept = body.headers().get(Attributes.CONTENT_ETAG);
     return kept == null ? LossRecords.etag(body).orElseGet(body.etag()::toString) : kept;
+  }
+
+  /// Whether a stored body has the very bytes that another write describes, in the same fragments
+  /// if any. Ciphertext is told by its salt.
+  public static boolean hasBytesOf(DataVersion stored, DataVersion other) {
+    Predicate<String> isSame =
+        name -> Objects.equals(stored.headers().get(name), other.headers().get(name));
+    return !stored.deleted()
+        && stored.loss().isEmpty()
+        && stored.size() == other.size()
+        && isSame.test(Attributes.CODED)
+        && isSame.test(Attributes.CRYPTO)
+        && isSame.test(Attributes.CHECKSUM)
+        && (stored.headers().get(Attributes.CRYPTO) != null
+            || shownEtag(stored).equals(shownEtag(other)));
   }
 
   /// A text that sorts as the forms of one write do; empty for the first one.

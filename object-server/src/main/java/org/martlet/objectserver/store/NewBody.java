@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /// The body of a mutation, with its checksums.
-public sealed interface NewBody permits InlineBody, StagedBlob, FragmentedBody {
+public sealed interface NewBody permits InlineBody, StagedBlob, FragmentedBody, KeptBody {
   /// Bytes of the body.
   long size();
 

@@ -23,6 +23,7 @@ import org.martlet.proxyserver.s3.version.VersionIds;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.checksum.Checksum;
 import org.martlet.storageservice.checksum.ChecksumAlgorithm;
+import org.martlet.storageservice.checksum.ChecksumType;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectCopy;
@@ -124,16 +125,23 @@ final class CopyObject {
       acls.add(request, to, wanted.attributes());
       ObjectWrites.addClass(request, wanted.attributes());
       writes.addLock(request, to, wanted.attributes());
-      try (UploadBody body =
-          UploadBody.ofCopy(copy.body(), algorithm.orElseGet(() -> algorithmOf(source)))) {
+      ChecksumAlgorithm chosen = algorithm.orElseGet(() -> algorithmOf(source));
+      // Only the bytes can give a checksum that the source lacks.
+      Optional<Checksum> known =
+          copy.etagAt(to)
+              .flatMap(etag -> Checksum.of(source))
+              .filter(sum -> sum.algorithm() == chosen && sum.type() == ChecksumType.FULL_OBJECT);
+      try (UploadBody body = UploadBody.ofCopy(copy.body(), chosen)) {
         Objects.NewObject summed =
             wanted
                 .withLater(body::attributes)
+                .repeating(known.flatMap(sum -> copy.etagAt(to)))
                 .encrypted(from.path().equals(to) ? inPlace(request, copy.source(), asked) : asked)
                 .onlyIf(ConditionalWrites.in(request.headers()));
         Objects.Stored stored = copy.store(to, summed, body);
-        Response answer = answer(stored, body.checksums().getFirst());
-        lifecycle.ofWritten(to, wanted.attributes(), body.size(), stored.at(), answer.headers());
+        Response answer = answer(stored, known.orElseGet(() -> body.checksums().getFirst()));
+        long size = Math.max(body.length(), body.size());
+        lifecycle.ofWritten(to, wanted.attributes(), size, stored.at(), answer.headers());
         from.show(source, answer.headers());
         return answer;
       }

@@ -135,7 +135,7 @@ public final class CodingStore implements BodyStore {
             ? records.put(target, reported, content)
             : put(target, reported, content, policy.get());
     if (isLate.getAsBoolean()) {
-      coding.misplaced().accept(target.path(), stored.at());
+      reportMisplaced(target, stored.at());
     }
     return stored;
   }
@@ -153,10 +153,15 @@ public final class CodingStore implements BodyStore {
         BooleanSupplier isPlain = () -> object.condition().isEmpty() && !object.creationOnly();
         Stored stored = records.put(target, reportedIf(isPlain, target, object), peeked);
         coding.writer().tools().counts().add(FragmentCounts.Event.WRITE_DEFERRED);
-        coding.misplaced().accept(target.path(), stored.at());
+        reportMisplaced(target, stored.at());
         return stored;
       }
     }
+  }
+
+  /// Has a body moved that is not stored where it belongs.
+  void reportMisplaced(ObjectTarget target, Timestamp written) {
+    coding.misplaced().accept(target.path(), written);
   }
 
   /// Reports a misplaced body between its last byte and its commit, in case this proxy dies then.
@@ -165,7 +170,7 @@ public final class CodingStore implements BodyStore {
         () -> {
           Headers later = object.later().get();
           if (isMisplaced.getAsBoolean()) {
-            coding.misplaced().accept(target.path(), date.get());
+            reportMisplaced(target, date.get());
           }
           return later;
         });

@@ -97,7 +97,7 @@ public final class ObjectCopy implements AutoCloseable {
   ///
   /// @param given attributes that are added to those of the source, or replace them
   public NewObject newObject(Set<Carried> carried, Headers given) {
-    boolean isWhole = source.result() == Found.Result.WHOLE && !source.isJoined() && !isManifest();
+    boolean isWhole = isWhole();
     Headers attributes = attributes(name -> isCarried(name, carried, isWhole));
     if (carried.contains(Carried.TAGS)) {
       ObjectTags.add(ObjectTags.in(source.attributes()), attributes);
@@ -109,6 +109,18 @@ public final class ObjectCopy implements AutoCloseable {
       attributes.set(Attributes.DLO_MANIFEST, segments);
     }
     return new NewObject(attributes, isWhole ? etag() : Optional.empty(), false);
+  }
+
+  private boolean isWhole() {
+    return source.result() == Found.Result.WHOLE && !source.isJoined() && !isManifest();
+  }
+
+  /// The source's ETag if the bytes are the whole stored body of this name: see
+  /// [NewObject#repeats].
+  public Optional<String> etagAt(ObjectPath name) {
+    return Optional.ofNullable(source.attributes().get("ETag"))
+        .filter(etag -> isWhole() && source.path().equals(name))
+        .map(Conditions::unquoted);
   }
 
   private static boolean isCarried(String name, Set<Carried> carried, boolean isWhole) {

@@ -53,6 +53,8 @@ public interface Objects {
   ///     whole body was read, since they may depend on it
   /// @param bucket the container whose keys and default encryption count, if it is not the
   ///     object's own. Without it, nothing in the cluster's own accounts is encrypted by default
+  /// @param repeats the ETag of the object under this name, if the body was read from that one and
+  ///     `later` would change nothing. The body may then stay unread
   record NewObject(
       Headers attributes,
       Optional<String> etag,
@@ -60,7 +62,8 @@ public interface Objects {
       Optional<WriteCondition> condition,
       Supplier<Headers> later,
       Encryption encryption,
-      Optional<ObjectPath> bucket) {
+      Optional<ObjectPath> bucket,
+      Optional<String> repeats) {
     public NewObject(
         Headers attributes, Optional<String> etag, boolean creationOnly, Supplier<Headers> later) {
       this(
@@ -70,6 +73,7 @@ public interface Objects {
           Optional.empty(),
           later,
           Encryption.BY_DEFAULT,
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -89,20 +93,23 @@ public interface Objects {
 
     /// The same with other attributes and another ETag of the body.
     public NewObject with(Headers others, Optional<String> otherEtag) {
-      return new NewObject(others, otherEtag, creationOnly, condition, later, encryption, bucket);
+      return new NewObject(
+          others, otherEtag, creationOnly, condition, later, encryption, bucket, repeats);
     }
 
     /// The same, if a condition holds.
     public NewObject onlyIf(Optional<WriteCondition> holds) {
-      return new NewObject(attributes, etag, creationOnly, holds, later, encryption, bucket);
+      return new NewObject(
+          attributes, etag, creationOnly, holds, later, encryption, bucket, repeats);
     }
 
     public NewObject withLater(Supplier<Headers> others) {
-      return new NewObject(attributes, etag, creationOnly, condition, others, encryption, bucket);
+      return new NewObject(
+          attributes, etag, creationOnly, condition, others, encryption, bucket, repeats);
     }
 
     public NewObject encrypted(Encryption how) {
-      return new NewObject(attributes, etag, creationOnly, condition, later, how, bucket);
+      return new NewObject(attributes, etag, creationOnly, condition, later, how, bucket, repeats);
     }
 
     /// The same as data of a bucket that is stored elsewhere, such as a part.
@@ -110,7 +117,12 @@ public interface Objects {
     /// @param path of that bucket, or of an object in it
     public NewObject inScopeOf(ObjectPath path) {
       return new NewObject(
-          attributes, etag, creationOnly, condition, later, encryption, Optional.of(path));
+          attributes, etag, creationOnly, condition, later, encryption, Optional.of(path), repeats);
+    }
+
+    public NewObject repeating(Optional<String> current) {
+      return new NewObject(
+          attributes, etag, creationOnly, condition, later, encryption, bucket, current);
     }
   }
 

@@ -34,6 +34,14 @@ record CryptoHeader(
     return VERSION + " " + scope + " " + salt + " " + mode;
   }
 
+  /// Whether a new body would be encrypted in this way. Each has its own check of a customer's key.
+  boolean hasMode(Encryption wanted) {
+    return (encryption instanceof Encryption.Customer own
+            && wanted instanceof Encryption.Customer other)
+        ? needsCustomerKey && other.key().filter(own.check()::fits).isPresent()
+        : encryption.equals(wanted);
+  }
+
   /// @throws IllegalArgumentException if [#text] does not give this text
   static CryptoHeader parse(String text) {
     String[] words = text.split(" ", 7);

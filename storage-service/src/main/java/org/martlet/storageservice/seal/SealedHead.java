@@ -1,5 +1,7 @@
 package org.martlet.storageservice.seal;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +125,45 @@ public final class SealedHead {
     FrameKey frameKey = seals.frameKey(key(), customer);
     return (frames, start, wanted) ->
         new DecryptedBody(path, frameKey, frames, start, wanted, size);
+  }
+
+  /// The sealed attributes of a new object that has these frames. The fingerprints of the content
+  /// stay as they are, since sealing others would repeat a nonce.
+  ///
+  /// @param bucket whose scope key counts
+  /// @return empty if the object would get another mode, key or fingerprint
+  public Optional<Headers> sealAgain(ObjectPath bucket, Encryption how, Headers attributes) {
+    if (!header.orElseThrow().hasMode(how)
+        || !seals.scopeForWriting(bucket, how).id().equals(header.orElseThrow().scope())
+        || !fingerprints(open()).equals(fingerprints(attributes))) {
+      return Optional.empty();
+    }
+    Headers sealed = sealPost(attributes);
+    stored.forEach(
+        (name, value) -> {
+          if (FieldName.startsWith(name, Attributes.CRYPTO)
+              || FieldName.same(name, Attributes.LISTED_ETAG)
+              || FieldName.same(name, Attributes.LISTED_SIZE)) {
+            sealed.set(name, value);
+          }
+        });
+    return Optional.of(sealed);
+  }
+
+  private static Map<String, String> fingerprints(Headers attributes) {
+    Map<String, String> found = new HashMap<>();
+    attributes.forEach(
+        (name, value) -> {
+          if (Attributes.isSecret(name) && Attributes.kind(name).isKeptByPost()) {
+            found.put(FieldName.lower(name), value);
+          }
+        });
+    return found;
+  }
+
+  /// See [Sealer#storedEtag].
+  public String storedEtag() {
+    return header.orElseThrow().salt();
   }
 
   /// The attributes of a POST to an encrypted body, sealed under the same scope key.

@@ -55,8 +55,12 @@ public final class Seals {
   /// @param how a mode that encrypts
   public Sealer begin(ObjectPath path, ObjectPath bucket, Encryption how, Headers attributes) {
     mustFit(attributes);
+    return new Sealer(this, path, scopeForWriting(bucket, how), how, attributes);
+  }
+
+  ScopeKey scopeForWriting(ObjectPath bucket, Encryption how) {
     Optional<String> kmsKeyId = how instanceof Encryption.Kms kms ? kms.keyId() : Optional.empty();
-    return new Sealer(this, path, keys.forWriting(bucket, kmsKeyId), how, attributes);
+    return keys.forWriting(bucket, kmsKeyId);
   }
 
   /// Reads the head of a stored object, without a key.

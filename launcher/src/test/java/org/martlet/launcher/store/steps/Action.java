@@ -8,6 +8,7 @@ enum Action {
   PUT(Role.WRITE, Feature.ALWAYS, 14, stage -> stage.writes::put),
   DELETE(Role.CHANGE, Feature.ALWAYS, 5, stage -> stage.writes::delete),
   COPY(Role.CHANGE, Feature.COPIES, 4, stage -> stage.copies::copy),
+  COPY_ONTO_ITSELF(Role.CHANGE, Feature.COPIES, 6, stage -> stage.copies::ontoItself),
   RENAME(Role.CHANGE, Feature.COPIES, 12, stage -> stage.copies::rename),
   PUT_LINKED(Role.WRITE, Feature.SEGMENTS, 8, stage -> stage.writes::putLinked),
   BEGIN_PUT(Role.CHANGE, Feature.SLOW_UPLOADS, 8, stage -> stage.writes::beginPut),

@@ -3,6 +3,7 @@ package org.martlet.launcher.store.steps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Bucket;
@@ -34,6 +35,27 @@ record Copies(Stage stage) {
                   .with("X-Copy-From", from.path())
                   .with("X-Fresh-Metadata", true);
         };
+    copy(step, from, to, call);
+  }
+
+  /// S3's way to change metadata. A long body stays where it is if its class does.
+  void ontoItself(Step step) {
+    Name name = stage.names.object(step, "name");
+    boolean isCoded =
+        stage.buckets.site(name.bucket).shape.erasure().isPresent()
+            && step.flag(Feature.ERASURE, 4, "coded");
+    copy(
+        step,
+        name,
+        name,
+        Call.s3("PUT", name.path())
+            .with("x-amz-copy-source", name.path())
+            .with("x-amz-metadata-directive", "REPLACE")
+            .with("x-amz-tagging-directive", "REPLACE")
+            .with(isCoded ? Map.of("x-amz-storage-class", "STANDARD_IA") : Map.of()));
+  }
+
+  private void copy(Step step, Name from, Name to, Call call) {
     Requests.Change change = reading(step, from, to).refusedBy(404);
     List<Content> contents =
         from.mayShow().stream()

@@ -49,6 +49,13 @@ enum Plot {
       Feature.ERASURE,
       "put|put-parts",
       "change-policy trap=stall|delay counted-from=object|change after=0|0|1|3"),
+  KEPT_BODY(
+      Feature.COPIES,
+      "put api=s3 in=no kb=300",
+      "copy-onto-itself counted-from=object|change",
+      "put|delete|change-policy|encrypt|copy-onto-itself",
+      "go-on",
+      "run|live|read"),
   FREED_PARTS(
       Feature.MULTIPART,
       "put-parts",

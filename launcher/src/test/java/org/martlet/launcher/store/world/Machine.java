@@ -268,6 +268,23 @@ public final class Machine {
                 .take());
   }
 
+  /// The sum of all series of a metric, of all servers of this machine.
+  public long metric(String name) {
+    RingDevice own =
+        cluster().objectRing(cluster().policies().byDefault()).current().devices().stream()
+            .filter(device -> device.ip().equals(host))
+            .findFirst()
+            .orElseThrow();
+    Call scrape = Call.of(Call.Api.UNSIGNED, "GET", "/metrics");
+    return new Exchange(new Endpoint(host, own.port()), scrape, answer -> {})
+        .finish()
+        .text()
+        .lines()
+        .filter(line -> line.startsWith(name + "{"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+
   DeviceCalls callsTo(RingDevice device) {
     Duration patience = Duration.ofSeconds(30);
     return new DeviceCalls(

@@ -29,6 +29,7 @@ import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.IndexedObject;
+import org.martlet.objectserver.store.KeptBody;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
@@ -130,6 +131,9 @@ final class PutReception implements BodyReception.Receiver {
   public CompletableFuture<MutationOutcome> submit(NewBody stored) throws StoreFault {
     BackendFields.timestamp(request.call().object().headers(), BackendHeaders.COMMIT_BY)
         .ifPresent(gate::mustBeInTime);
+    if (request.transfer().isKept()) {
+      return keep(stored);
+    }
     Etag computed = md5 == null ? null : Etag.of(md5.digest());
     ObjectRecord record = request.record(stored.size(), stored.crc32c(), computed, body.trailers());
     if (request.coded().isEmpty()) {
@@ -138,6 +142,16 @@ final class PutReception implements BodyReception.Receiver {
     CodedBody coded = request.coded().get();
     return gate.pass(
         coded, () -> submit(record, NewBody.inFragments(coded.size(), coded.crc32c())));
+  }
+
+  /// It needs no [CommitGate]: the commit replaces a record that names the same fragments, so this
+  /// device has never denied them.
+  private CompletableFuture<MutationOutcome> keep(NewBody received) throws StoreFault {
+    if (received.size() > 0) {
+      throw new Refused(400, "A PUT that keeps the stored body has no bytes");
+    }
+    KeptBody kept = new KeptBody(request.transfer().lengthHint().orElseThrow());
+    return submit(request.record(kept.size(), received.crc32c(), null, new Headers()), kept);
   }
 
   private CompletableFuture<MutationOutcome> submit(ObjectRecord record, NewBody stored)

@@ -125,7 +125,8 @@ record PutRequest(
       throw new Refused(400, "No content type");
     }
     ObjectHeaders all = trailers.isEmpty() ? kept : ObjectHeaders.ofPut(put.attributes(), trailers);
-    if (trailers.contains(Attributes.CODED) || (coded.isPresent() && size > 0)) {
+    if (trailers.contains(Attributes.CODED)
+        || (coded.isPresent() && size > 0 && !transfer().isKept())) {
       throw new Refused(400, "A coded record names its body in the head, and has no bytes");
     }
     long bodySize = coded.map(CodedBody::size).orElse(size);

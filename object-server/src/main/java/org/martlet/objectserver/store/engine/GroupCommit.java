@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.FragmentedBody;
 import org.martlet.objectserver.store.InlineBody;
+import org.martlet.objectserver.store.KeptBody;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
@@ -415,6 +417,7 @@ final class GroupCommit {
       case InlineBody inline -> null;
       case StagedBlob blob -> new BodyLocation.InBlob(blob.id());
       case FragmentedBody fragments -> BodyLocation.IN_FRAGMENTS;
+      case KeptBody kept -> Objects.requireNonNull(before).body();
       case null ->
           plan.record().state().isLive() && before != null ? before.body() : BodyLocation.NONE;
     };
@@ -422,7 +425,7 @@ final class GroupCommit {
 
   private static int bodyCrc(Plan.Write plan, Current current) {
     NewBody body = plan.newBody();
-    if (body != null) {
+    if (body != null && !(body instanceof KeptBody)) {
       return body.crc32c();
     }
     Envelope envelope = current.envelope();

@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.objectserver.state.ContentType;
+import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -10,6 +11,7 @@ import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.state.Registers;
 import org.martlet.objectserver.store.FragmentedBody;
 import org.martlet.objectserver.store.InlineBody;
+import org.martlet.objectserver.store.KeptBody;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
@@ -38,6 +40,8 @@ final class Planner {
       }
     }
     return switch (mutation) {
+      case Mutation.Put put when put.body() instanceof KeptBody kept ->
+          keep(put.record(), kept, current);
       case Mutation.Put put -> replace(put.record(), put.body(), current);
       case Mutation.Delete delete -> replace(delete.record(), null, current);
       case Mutation.Post post -> post(post, current);
@@ -98,12 +102,24 @@ final class Planner {
     return new Plan.Write(kind(body), record.withState(old.merge(record.state())), body);
   }
 
+  /// A PUT that takes over the body of the record which it replaces.
+  private static Plan keep(ObjectRecord record, KeptBody body, Current current) {
+    if (lacksRecord(current)) {
+      return new Plan.NeedsRecord();
+    }
+    Envelope there = current.clocks() == null ? null : current.envelope();
+    return there != null && Forms.hasBytesOf(there.record().state().data(), record.state().data())
+        ? replace(record, body, current)
+        : answer(new MutationOutcome.PreconditionFailed(current.optionalClocks()));
+  }
+
   private static RecordKind kind(@Nullable NewBody body) {
     return switch (body) {
       case null -> RecordKind.DELETE;
       case InlineBody inline -> RecordKind.PUT_INLINE;
       case StagedBlob blob -> RecordKind.PUT_BLOB;
       case FragmentedBody fragments -> RecordKind.POST;
+      case KeptBody kept -> RecordKind.POST;
     };
   }
 

@@ -9,10 +9,10 @@ import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.Registers;
-import org.martlet.objectserver.store.FragmentedBody;
 import org.martlet.objectserver.store.InlineBody;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.NewBody;
+import org.martlet.objectserver.store.StagedBlob;
 import org.martlet.objectserver.volume.Envelope;
 
 /// What a mutation needs of a device's free space, as a pure function of it and the current state.
@@ -68,7 +68,8 @@ record SpaceNeed(SpaceUse use, long bytes) {
         // Parts are removed only after their ledger is closed.
         return SpaceUse.CLEANUP;
       }
-      boolean hasBytes = body != null && !(body instanceof FragmentedBody) && body.size() > 0;
+      boolean hasBytes =
+          (body instanceof InlineBody || body instanceof StagedBlob) && body.size() > 0;
       return hasBytes ? SpaceUse.DATA : SpaceUse.METADATA;
     }
     if (old == null || record.key().facet() == Facet.CLAIM) {
