@@ -20,6 +20,7 @@ import org.martlet.proxyserver.s3.S3Config;
 import org.martlet.proxyserver.swift.Constraints;
 import org.martlet.proxyserver.swift.bulk.BulkConfig;
 import org.martlet.proxyserver.swift.large.LargeObjectConfig;
+import org.martlet.storageservice.container.DeletionWaves;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.scope.EncryptionConfig;
 import org.martlet.storageservice.wiring.InfoCacheConfig;
@@ -211,7 +212,7 @@ public record ProxyServerConfig(
         new BulkConfig.Deletions(
             table.integer("max_deletes_per_request", deletions.max(), 1, 100_000),
             table.integer("max_failed_deletes", deletions.maxFailed(), 0, 100_000),
-            table.integer("delete_concurrency", deletions.concurrency(), 1, 100)),
+            table.integer("delete_concurrency", deletions.concurrency(), 1, DeletionWaves.MOST)),
         new BulkConfig.Extractions(
             table.integer("max_containers_per_extraction", extractions.maxContainers(), 1, 100_000),
             table.integer("max_failed_extractions", extractions.maxFailed(), 1, 100_000)),

@@ -19,16 +19,15 @@ import org.martlet.proxyserver.s3.xml.XmlElement;
 import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
+import org.martlet.storageservice.container.DeletionWaves;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.FewAtOnce;
+import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.object.WriteCondition;
 
 /// DeleteObjects: deletes up to a thousand keys in one request, and reports on each.
 final class DeleteObjects {
   /// The most keys, of 1,024 characters that are each written as `&quot;`, with 1 KiB around each.
   private static final int MAX_DOCUMENT = S3Limits.DELETED_KEYS * (6 * 1024 + 1024);
-
-  private static final int AT_ONCE = 16;
 
   private static final String ONLY_ETAGS = "a conditional delete can depend on an ETag only";
   private static final XmlShape SHAPE =
@@ -47,11 +46,13 @@ final class DeleteObjects {
   private final ObjectWrites writes;
   private final Buckets buckets;
   private final Rules rules;
+  private final DeletionWaves waves;
 
-  DeleteObjects(ObjectWrites writes, Buckets buckets, Rules rules) {
+  DeleteObjects(ObjectWrites writes, Buckets buckets, Rules rules, DeletionWaves waves) {
     this.writes = writes;
     this.buckets = buckets;
     this.rules = rules;
+    this.waves = waves;
   }
 
   /// One key of the request.
@@ -91,7 +92,8 @@ final class DeleteObjects {
           ErrorCode.MALFORMED_XML,
           "The document must have 1 to " + S3Limits.DELETED_KEYS + " objects.");
     }
-    FewAtOnce.each(outcomes, AT_ONCE, outcome -> delete(request, outcome));
+    Payer payer = Payer.of(request.caller(), request.bucket().account());
+    waves.each(payer, outcomes, DeletionWaves.MOST, outcome -> delete(request, outcome));
     return answer(outcomes, quiet).response();
   }
 

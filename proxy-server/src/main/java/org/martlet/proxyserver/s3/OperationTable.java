@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.s3;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.util.Optional;
 import org.martlet.common.http.Response;
@@ -26,6 +27,7 @@ import org.martlet.proxyserver.s3.version.VersioningSetting;
 import org.martlet.remote.ReplicationKey;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.container.Containers;
+import org.martlet.storageservice.container.DeletionWaves;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.OpenBuckets;
@@ -95,7 +97,9 @@ final class OperationTable {
             layers.versions()::of,
             lifecycle,
             object -> containers.info(object).mirrors());
-    this.deleteObjects = new DeleteObjects(writes, buckets, rules);
+    this.deleteObjects =
+        new DeleteObjects(
+            writes, buckets, rules, new DeletionWaves(layers.heap(), Ticker.systemTicker()));
     this.multipart = new MultipartRequests(services, writes, encryption, acls, answers, lifecycle);
     this.tags = new TagRequests(services);
     this.set =

@@ -40,11 +40,19 @@ public final class World implements AutoCloseable {
 
   /// The files lie in memory where there is room for them: no step loses power.
   public World() throws IOException {
+    this(inMemory());
+  }
+
+  /// @param root is removed at the end
+  public World(Path root) {
+    this.root = root;
+  }
+
+  private static Path inMemory() throws IOException {
     Path memory = Path.of("/dev/shm");
-    root =
-        Files.isWritable(memory) && memory.toFile().getUsableSpace() > 4L << 30
-            ? Files.createTempDirectory(memory, "martlet-store")
-            : Files.createTempDirectory("martlet-store");
+    return Files.isWritable(memory) && memory.toFile().getUsableSpace() > 4L << 30
+        ? Files.createTempDirectory(memory, "martlet-store")
+        : Files.createTempDirectory("martlet-store");
   }
 
   public Path newDirectory() throws IOException {

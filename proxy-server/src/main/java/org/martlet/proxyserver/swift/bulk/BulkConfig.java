@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.swift.bulk;
 
 import java.time.Duration;
+import org.martlet.storageservice.container.DeletionWaves;
 
 /// The limits for one request.
 ///
@@ -10,7 +11,7 @@ import java.time.Duration;
 public record BulkConfig(Deletions deletions, Extractions extractions, Duration yieldFrequency) {
   /// @param max names in one request
   /// @param maxFailed the request ends after more failures
-  /// @param concurrency deletions at a time
+  /// @param concurrency the most deletions at a time
   public record Deletions(int max, int maxFailed, int concurrency) {}
 
   /// @param maxContainers containers that one archive may create
@@ -19,6 +20,8 @@ public record BulkConfig(Deletions deletions, Extractions extractions, Duration 
 
   public static BulkConfig defaults() {
     return new BulkConfig(
-        new Deletions(10_000, 1000, 8), new Extractions(10_000, 1000), Duration.ofSeconds(10));
+        new Deletions(10_000, 1000, DeletionWaves.MOST),
+        new Extractions(10_000, 1000),
+        Duration.ofSeconds(10));
   }
 }

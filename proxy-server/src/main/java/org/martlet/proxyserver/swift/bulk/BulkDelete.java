@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.swift.bulk;
 
+import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.RequestContext;
+import org.martlet.storageservice.container.DeletionWaves;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.policy.Action;
 
@@ -23,10 +25,12 @@ public final class BulkDelete implements Filter {
   private final BulkConfig config;
   private final ExecutorService executor;
   private final BulkMemory memory;
+  private final DeletionWaves waves;
 
   /// @param executor runs each task on a thread of its own
   public BulkDelete(BulkConfig config, ExecutorService executor, SharedMemory heap) {
     this.memory = new BulkMemory(heap, Action.DELETE_OBJECT);
+    this.waves = new DeletionWaves(heap, Ticker.systemTicker());
     this.config = config;
     this.executor = executor;
   }
@@ -74,7 +78,8 @@ public final class BulkDelete implements Filter {
             list.names(),
             config.deletions(),
             path -> requests.send("DELETE", path, new Headers(), Body.empty()),
-            executor);
+            waves,
+            requests.payer());
     Body answer =
         PatientAnswer.to(deletion::run, form, config.yieldFrequency(), executor, list::close);
     return BulkTarget.respond(answer, form);

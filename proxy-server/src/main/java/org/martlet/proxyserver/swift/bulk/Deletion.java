@@ -1,17 +1,17 @@
 package org.martlet.proxyserver.swift.bulk;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.stream.IntStream;
+import org.martlet.storageservice.container.DeletionWaves;
+import org.martlet.storageservice.container.Payer;
 
 /// Deletes the names of a list, several at a time: first objects, then containers, so that these
 /// are empty by then.
 ///
-/// - Threads: one thread runs it and takes more from the executor.
+/// - Threads: one thread runs it, and starts more.
 public final class Deletion {
   /// Deletes one object or container.
   @FunctionalInterface
@@ -21,10 +21,14 @@ public final class Deletion {
     int delete(String path) throws InterruptedException;
   }
 
+  /// Deleting a container takes many steps, which gain nothing from each other.
+  private static final int CONTAINERS_AT_ONCE = 8;
+
   private final List<NameList.Name> names;
   private final BulkConfig.Deletions limits;
   private final Deleter deleter;
-  private final ExecutorService executor;
+  private final DeletionWaves waves;
+  private final Payer payer;
 
   /// The status of each deletion; 0 until it is done.
   private final AtomicIntegerArray statuses;
@@ -35,11 +39,13 @@ public final class Deletion {
       List<NameList.Name> names,
       BulkConfig.Deletions limits,
       Deleter deleter,
-      ExecutorService executor) {
+      DeletionWaves waves,
+      Payer payer) {
     this.names = names;
     this.limits = limits;
     this.deleter = deleter;
-    this.executor = executor;
+    this.waves = waves;
+    this.payer = payer;
     this.statuses = new AtomicIntegerArray(names.size());
   }
 
@@ -50,21 +56,20 @@ public final class Deletion {
   }
 
   private void pass(boolean containers) throws InterruptedException {
-    AtomicInteger next = new AtomicInteger();
-    Callable<Void> worker =
-        () -> {
-          for (int i = next.getAndIncrement(); i < names.size(); i = next.getAndIncrement()) {
-            if (hasFailed()) {
-              return null;
-            }
-            if (names.get(i).isContainer() == containers) {
-              delete(i);
-            }
+    List<Integer> numbers =
+        IntStream.range(0, names.size())
+            .filter(i -> names.get(i).isContainer() == containers)
+            .boxed()
+            .toList();
+    waves.each(
+        payer,
+        numbers,
+        containers ? Math.min(CONTAINERS_AT_ONCE, limits.concurrency()) : limits.concurrency(),
+        i -> {
+          if (!hasFailed()) {
+            delete(i);
           }
-          return null;
-        };
-    int workers = Math.min(limits.concurrency(), names.size());
-    executor.invokeAll(Collections.nCopies(workers, worker));
+        });
   }
 
   private boolean hasFailed() {
