@@ -374,8 +374,8 @@ public final class BackendHeaders {
   /// On the response to a change: the milliseconds for which other proxies' leases still run.
   public static final String LEASE_WAIT = "X-Backend-Lease-Wait";
 
-  /// `true` on a container's PUT or DELETE: the sender tells the account, so the response does not
-  /// wait for the server's own report.
+  /// `true` on a container's PUT or DELETE: the sender tells the account if that is urgent, so the
+  /// server's own report waits for its next pass.
   public static final String TELLS_ACCOUNT = "X-Backend-Tells-Account";
 
   /// `true` on the response to a container's PUT: this replica did not have it.

@@ -135,24 +135,23 @@ final class ContainerVerbs implements Verbs {
     return Headers.of(BackendHeaders.POLICY_INDEX, Integer.toString(policy));
   }
 
-  /// Reports to the account at once. Unless the sender tells the account, too, the answer waits for
-  /// that within the time limit, and is 404 if there is no such account.
+  /// Reports to the account at once, unless the sender sees to that. The answer waits for the
+  /// report within the time limit, and is 404 if there is no such account.
   private CompletableFuture<Response> reported(
       Call call, ListingId id, ListingOutcome outcome, Response answer) {
-    if (outcome instanceof ListingOutcome.Updated) {
+    if (outcome instanceof ListingOutcome.Updated
+        || call.fields().isTrue(BackendHeaders.TELLS_ACCOUNT)) {
       return CompletableFuture.completedFuture(answer);
     }
-    CompletableFuture<AccountReporter.Result> report = reporter.reportNow(call.device(), id);
-    if (call.fields().isTrue(BackendHeaders.TELLS_ACCOUNT)) {
-      return CompletableFuture.completedFuture(answer);
-    }
-    return report.thenApply(
-        result -> {
-          if (result == AccountReporter.Result.NO_ACCOUNT) {
-            throw Answers.notFound(new Headers());
-          }
-          return answer;
-        });
+    return reporter
+        .reportNow(call.device(), id)
+        .thenApply(
+            result -> {
+              if (result == AccountReporter.Result.NO_ACCOUNT) {
+                throw Answers.notFound(new Headers());
+              }
+              return answer;
+            });
   }
 
   private CompletableFuture<Response> post(Call call, ListingId id) {

@@ -5,8 +5,8 @@ import org.martlet.common.config.ConfigTable;
 
 /// How to report the statistics of containers to accounts.
 ///
-/// @param interval between two passes over due reports; apart from its creation and deletion, a
-///     container is reported at most this often
+/// @param interval between two passes over due reports; a container is reported at most this
+///     often, unless the sender of its creation or deletion does not tell the account
 /// @param answerWait how long the answer to a creation or deletion waits for its report, and a pass
 ///     for account devices that may be back
 /// @param timeout of one request
