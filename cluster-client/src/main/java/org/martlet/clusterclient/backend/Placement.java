@@ -53,6 +53,11 @@ public record Placement(
     return List.copyOf(members.values());
   }
 
+  /// Whether there is no other device to ask, not even a handoff.
+  boolean hasOneDevice() {
+    return previous.isEmpty() && ring.devices().size() == 1;
+  }
+
   /// Whether a primary by an earlier ring has to hand the name over.
   public boolean isMoving() {
     return !previous.isEmpty() && members().size() > replicas();

@@ -423,7 +423,7 @@ public final class StorageCluster {
     if (!newest) {
       return race(placement, nodesForRead(placement), request, 1, hedging);
     }
-    if (request.method().equals("GET")) {
+    if (request.method().equals("GET") && !placement.hasOneDevice()) {
       BackendAnswer head = newestHead(placement, request);
       if (!head.isSuccess()) {
         return head;
