@@ -1,8 +1,8 @@
 package org.martlet.storageservice;
 
 import java.util.List;
-import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingPager;
 import org.martlet.common.protocol.UploadNames;
@@ -36,12 +36,10 @@ public final class AbandonedUploads implements ContainerListener {
   }
 
   @Override
-  public void changing(Caller caller, ObjectPath container, Headers attributes)
+  public void creating(Caller caller, ObjectPath container, Timestamp deletion)
       throws InterruptedException {
     try {
-      if (!containers.info(container).exists()) {
-        abortAll(new FollowUp(caller), container);
-      }
+      abortAll(new FollowUp(caller), container);
     } catch (Failure unreachable) {
       // They stay open, and their owner can list and abort them.
     }

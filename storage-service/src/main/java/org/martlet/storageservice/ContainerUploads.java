@@ -34,19 +34,13 @@ final class ContainerUploads implements UploadStore {
 
   @Override
   public void open(Caller caller, ObjectPath container, int policy) throws InterruptedException {
-    make(caller, UploadNames.uploads(container), new Headers(), OptionalInt.empty());
-    make(
+    containers.ensureOwn(
+        caller, UploadNames.uploads(container), new Headers(), OptionalInt.empty());
+    containers.ensureOwn(
         caller,
         UploadNames.parts(container, policy),
         Headers.of(ListingAttributes.REMOVE_PARTS, "True"),
         OptionalInt.of(policy));
-  }
-
-  private void make(Caller caller, ObjectPath path, Headers attributes, OptionalInt policy)
-      throws InterruptedException {
-    if (!containers.info(path).exists()) {
-      containers.putOwn(caller, path, attributes, policy);
-    }
   }
 
   @Override

@@ -26,6 +26,22 @@ public interface ListingServers {
   /// body.
   Response change(Ask ask) throws InterruptedException;
 
+  /// The same for the PUT of a container that a majority has shown as missing, during the same
+  /// request of a client. That saves a read.
+  ///
+  /// @param deleted the last deletion that it has shown
+  default Response create(Ask put, Timestamp deleted) throws InterruptedException {
+    return change(put);
+  }
+
+  /// The same for a container that only holds attributes, and is never deleted. Nobody needs its
+  /// account to find it, so that hears of it only with the next reports.
+  ///
+  /// @param ask POST if the container is known to exist, else PUT
+  default Response note(Ask ask) throws InterruptedException {
+    return change(ask);
+  }
+
   /// The settings of an account or a container. Servers that grant no leases give those of the
   /// first replica that has it.
   ///

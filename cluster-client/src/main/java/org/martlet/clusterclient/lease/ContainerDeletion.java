@@ -125,8 +125,14 @@ final class ContainerDeletion {
 
   /// @return 204, 404, 409 if it is not empty, or the status of a failure
   int delete(ObjectPath path, Deleter deleter) throws InterruptedException {
+    return delete(path, deleter, settled(path, settings.read(path)));
+  }
+
+  /// @param known settings without a mark, read or under a lease during this request. If they have
+  ///     missed a ballot, the first attempt loses, and the next one reads.
+  int delete(ObjectPath path, Deleter deleter, Settings known) throws InterruptedException {
     Set<Timestamp> proposed = new HashSet<>();
-    Settings open = settled(path, settings.read(path));
+    Settings open = known;
     Timestamp life = ListingHead.of(open).deleted();
     for (int ballots = 0; open.isConfirmed(); ballots++) {
       ListingHead head = ListingHead.of(open);

@@ -147,8 +147,19 @@ public final class LeasedListings implements ListingServers {
 
   @Override
   public Response delete(Ask ask, Deleter deleter) throws InterruptedException {
-    ContainerDeletion deletion = deletions.apply(replicas.within(ask.transactionId()));
-    return Response.empty(deletion.delete(ask.path(), deleter));
+    return Response.empty(deletionBy(ask).delete(ask.path(), deleter));
+  }
+
+  /// The same for a caller that has looked the settings up. If it has a lease on them, that saves a
+  /// read.
+  public Response delete(Ask ask, Deleter deleter, Settings known) throws InterruptedException {
+    return known.exists() && known.basis() == Settings.Basis.MAJORITY
+        ? Response.empty(deletionBy(ask).delete(ask.path(), deleter, known))
+        : delete(ask, deleter);
+  }
+
+  private ContainerDeletion deletionBy(Ask ask) {
+    return deletions.apply(replicas.within(ask.transactionId()));
   }
 
   @Override
@@ -159,8 +170,40 @@ public final class LeasedListings implements ListingServers {
   /// Makes the change, and then waits for the leases of others. For containers, see [#delete].
   @Override
   public Response change(Ask ask) throws InterruptedException {
-    Ask named = ask.as(ask.method(), leases.named(ask.headers()));
-    Changed changed = ask.path().container() == null ? ofAccount(named) : ofContainer(named);
+    Ask named = named(ask);
+    return outlasting(ask, ask.path().container() == null ? ofAccount(named) : ofContainer(named));
+  }
+
+  @Override
+  public Response create(Ask put, Timestamp deleted) throws InterruptedException {
+    return outlasting(put, create(after(deleted, named(put)), deleted, false));
+  }
+
+  /// No deletion can race with it, so it needs no look and no announcement. A POST becomes a PUT as
+  /// in [#putAgain].
+  @Override
+  public Response note(Ask ask) throws InterruptedException {
+    Ask named = named(ask);
+    if (ask.method().equals("POST")) {
+      Changed posted = send(named);
+      if (posted.result().isSuccess()) {
+        return outlasting(ask, posted);
+      }
+    }
+    return outlasting(ask, send(unreported(named)));
+  }
+
+  private Ask named(Ask ask) {
+    return ask.as(ask.method(), leases.named(ask.headers()));
+  }
+
+  /// A PUT whose servers leave the report to the account to their next pass.
+  private static Ask unreported(Ask ask) {
+    return ask.as("PUT", ask.headers().copy().set(BackendHeaders.TELLS_ACCOUNT, "true"));
+  }
+
+  /// The result of a change, once the leases of others have ended.
+  private Response outlasting(Ask ask, Changed changed) throws InterruptedException {
     // A DELETE that finds nothing may repeat one that was cut off while it waited.
     boolean isGone = ask.method().equals("DELETE") && changed.result().status() == 404;
     if (changed.result().isSuccess() || isGone) {
@@ -201,7 +244,7 @@ public final class LeasedListings implements ListingServers {
     if (!isPut) {
       return known.isConfirmed() ? post(later, head) : send(inPolicyOf(head, later));
     }
-    return known.exists() ? putAgain(later, head) : create(later, head);
+    return known.exists() ? putAgain(later, head) : create(later, head.deleted(), false);
   }
 
   /// A clock after that of a deletion would undo it. So this announces its clock, and looks again.
@@ -234,7 +277,9 @@ public final class LeasedListings implements ListingServers {
     Changed posted = send(inPolicyOf(known, ask.as("POST", ask.headers())));
     if (!posted.result().isSuccess()) {
       return create(
-          ask.as("PUT", ask.headers().copy().set(BackendHeaders.POLICY_DEFAULT, policy)), known);
+          ask.as("PUT", ask.headers().copy().set(BackendHeaders.POLICY_DEFAULT, policy)),
+          known.deleted(),
+          true);
     }
     int listed = account.send(ask.path(), known);
     return new Changed(Response.empty(listed / 100 == 2 ? 202 : listed, told), posted.responses());
@@ -249,16 +294,15 @@ public final class LeasedListings implements ListingServers {
 
   /// Some replicas may have it already, because they have missed its deletion or a reader has
   /// written it back. It is new all the same.
-  private Changed create(Ask ask, ListingHead before) throws InterruptedException {
-    Changed put =
-        send(ask.as("PUT", ask.headers().copy().set(BackendHeaders.TELLS_ACCOUNT, "true")));
+  private Changed create(Ask ask, Timestamp deleted, boolean existed) throws InterruptedException {
+    Changed put = send(unreported(ask));
     if (!put.result().isSuccess()) {
       return put;
     }
     int policy = ListingHead.of(put.result()).policy().orElse(0);
-    int listed = account.send(ask.path(), clockOf(ask), before.deleted(), policy);
+    int listed = account.send(ask.path(), clockOf(ask), deleted, policy);
     boolean isNew =
-        !before.exists()
+        !existed
             && put.responses().values().stream()
                 .anyMatch(headers -> headers.contains(BackendHeaders.CREATED));
     int status = listed / 100 != 2 ? listed : isNew ? 201 : put.result().status();

@@ -24,6 +24,7 @@ import org.martlet.proxyserver.s3.xml.XmlReader;
 import org.martlet.proxyserver.s3.xml.XmlShape;
 import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.ContainerLookup;
 import org.martlet.storageservice.container.ContainerTags;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
@@ -79,7 +80,9 @@ final class Buckets {
       throw new S3Exception(ErrorCode.INVALID_BUCKET_NAME, BucketName.RULE)
           .with("BucketName", name);
     }
-    ContainerInfo before = containers.current(request.caller(), bucket);
+    byte[] body = request.document();
+    ContainerLookup lookup = containers.lookUp(request.caller(), bucket);
+    ContainerInfo before = lookup.info();
     if (before.exists() && !region.equals(FORGIVING)) {
       throw notNew(bucket);
     }
@@ -87,23 +90,23 @@ final class Buckets {
     // Creating a bucket includes the right to ask for the access that new buckets have anyway.
     if (access.isPresent() && (hasAcl(before) || access.get().isOpen())) {
       Effect.ofAcls(bucket, access.get().read(), access.get().write())
-          .forEach(request.caller()::must);
+          .forEach(effect -> request.caller().must(effect, before));
       grantees.mustExist(access.get());
     }
     if (wantsLock(request)) {
-      request.caller().must(Effect.of(Action.PUT_BUCKET_VERSIONING, bucket));
-      request.caller().must(Effect.of(Action.PUT_BUCKET_OBJECT_LOCK_CONFIGURATION, bucket));
+      request.caller().must(Effect.of(Action.PUT_BUCKET_VERSIONING, bucket), before);
+      request.caller().must(Effect.of(Action.PUT_BUCKET_OBJECT_LOCK_CONFIGURATION, bucket), before);
     }
     Headers settings = new Headers();
     OwnershipSetting.add(request.headers(), access, settings);
-    Optional<XmlElement> wanted = configuration(request);
+    Optional<XmlElement> wanted = configuration(body);
     Tags tags =
         wanted
             .flatMap(document -> document.child("Tags"))
             .map(TagRules::ofNewBucket)
             .orElse(Tags.NONE);
     String location = wanted.flatMap(document -> document.textOf(LOCATION)).orElse("");
-    mustAllow(request, location.split(":", -1)[0], tags);
+    mustAllow(request, before, location.split(":", -1)[0], tags);
     if (!tags.isEmpty()) {
       settings.addAll(ContainerTags.attributes(tags));
     }
@@ -124,7 +127,8 @@ final class Buckets {
       }
       attributes.addAll(settings);
       claim(request, bucket);
-      boolean isNew = containers.put(request.caller(), bucket, attributes, policy);
+      boolean isNew =
+          containers.put(request.caller(), bucket, attributes, policy, Optional.of(lookup));
       if (!isNew && !region.equals(FORGIVING)) {
         throw notNew(bucket);
       }
@@ -205,22 +209,23 @@ final class Buckets {
     }
   }
 
-  private static Optional<XmlElement> configuration(S3Request request) {
-    byte[] document = request.document();
+  private static Optional<XmlElement> configuration(byte[] document) {
     return document.length == 0
         ? Optional.empty()
         : Optional.of(new XmlReader().read(document, SHAPE));
   }
 
   /// The document may name any region: clients send the one that they sign with, or guess one.
-  private static void mustAllow(S3Request request, String location, Tags tags) {
+  private static void mustAllow(
+      S3Request request, ContainerInfo before, String location, Tags tags) {
     if (!location.isEmpty() && !REGION_NAME.matcher(location).matches()) {
       throw new S3Exception(ErrorCode.INVALID_LOCATION_CONSTRAINT).with(LOCATION, location);
     }
     Effect creation = Effect.of(Action.CREATE_BUCKET, request.bucket()).withTags(tags);
     request
         .caller()
-        .must(location.isEmpty() ? creation : creation.with(ConditionKey.LOCATION, location));
+        .must(
+            location.isEmpty() ? creation : creation.with(ConditionKey.LOCATION, location), before);
   }
 
   Response head(S3Request request) {

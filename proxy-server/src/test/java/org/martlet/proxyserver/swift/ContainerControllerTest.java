@@ -174,7 +174,7 @@ class ContainerControllerTest {
     servers.answer("PUT", CONTAINER, 201);
     assertThat(ask("PUT", "").status()).isEqualTo(201);
     assertThat(servers.methodsAsked())
-        .endsWith("HEAD " + ACCOUNT, "PUT " + ACCOUNT, "PUT " + CONTAINER);
+        .endsWith("HEAD " + ACCOUNT, "PUT " + ACCOUNT, "HEAD " + CONTAINER, "PUT " + CONTAINER);
   }
 
   @Test

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -114,10 +113,11 @@ public final class BucketNames implements ContainerListener {
           || !objects.areGone(caller, container, needed)) {
         return false;
       }
-      Optional<NameClaim> claim = own(currentClaims(caller, container), container);
+      Place place = current(caller, container);
+      Optional<NameClaim> claim = place.claimOf(container);
       if (claim.isPresent()) {
         Timestamp now = containers.nextClock();
-        store(caller, name, claim.get().regaining(candidate.audience, now).attributes());
+        store(caller, place, claim.get().regaining(candidate.audience, now).attributes());
       }
       return true;
     } catch (Failure unknown) {
@@ -205,18 +205,18 @@ public final class BucketNames implements ContainerListener {
       }
       return;
     }
-    List<NameClaim> claims = currentClaims(caller, container);
-    Optional<NameClaim> own = own(claims, container);
+    Place place = current(caller, container);
+    Optional<NameClaim> own = place.claimOf(container);
     Timestamp now = containers.nextClock();
     if (unique) {
       if (own.isEmpty()) {
         reserve(caller, container);
       }
-    } else if (own.isPresent() || makeRoom(caller, nameOf(container), claims, audience)) {
+    } else if (own.isPresent() || makeRoom(caller, place, audience)) {
       NameClaim wanted =
           own.orElse(new NameClaim(container.account(), now)).reaching(audience, now);
       if (!own.equals(Optional.of(wanted))) {
-        store(caller, nameOf(container), wanted.attributes());
+        store(caller, place, wanted.attributes());
       }
     }
   }
@@ -225,8 +225,10 @@ public final class BucketNames implements ContainerListener {
   /// claim only against other CORS rules.
   ///
   /// @return whether there is room for another claim
-  private boolean makeRoom(Caller caller, String name, List<NameClaim> claims, Audience wanting)
+  private boolean makeRoom(Caller caller, Place place, Audience wanting)
       throws InterruptedException {
+    String name = place.name;
+    List<NameClaim> claims = place.claims();
     if (claims.size() < MAX_CLAIMS) {
       return true;
     }
@@ -236,28 +238,41 @@ public final class BucketNames implements ContainerListener {
             .filter(claim -> !has(kept, claim, name))
             .min(Comparator.comparing(claim -> Audience.of(info(claim, name))));
     if (spare.isPresent()) {
-      store(caller, name, spare.get().removal());
+      store(caller, place, spare.get().removal());
     }
     return spare.isPresent();
   }
 
-  private List<NameClaim> currentClaims(Caller caller, ObjectPath container)
-      throws InterruptedException {
-    return NameClaim.in(containers.current(caller, place(nameOf(container))));
+  /// The container with the claims to a name, as it was just read.
+  private record Place(String name, ContainerInfo info) {
+    List<NameClaim> claims() {
+      return NameClaim.in(info);
+    }
+
+    Optional<NameClaim> claimOf(ObjectPath container) {
+      return claims().stream().filter(one -> one.account().equals(container.account())).findAny();
+    }
   }
 
-  private static Optional<NameClaim> own(List<NameClaim> claims, ObjectPath container) {
-    return claims.stream().filter(claim -> claim.account().equals(container.account())).findAny();
+  private Place current(Caller caller, ObjectPath container) throws InterruptedException {
+    String name = nameOf(container);
+    return new Place(name, containers.current(caller, place(name)));
   }
 
-  private void store(Caller caller, String name, Headers changes) throws InterruptedException {
-    containers.putOwn(caller, place(name), changes, OptionalInt.empty());
+  private Place confirmed(ObjectPath container) throws InterruptedException {
+    String name = nameOf(container);
+    return new Place(name, containers.confirmed(place(name)));
+  }
+
+  private void store(Caller caller, Place read, Headers changes) throws InterruptedException {
+    containers.note(caller, place(read.name), read.info, changes);
   }
 
   private void release(Caller caller, ObjectPath container) throws InterruptedException {
-    Optional<NameClaim> own = own(currentClaims(caller, container), container);
+    Place place = current(caller, container);
+    Optional<NameClaim> own = place.claimOf(container);
     if (own.isPresent()) {
-      store(caller, nameOf(container), own.get().removal());
+      store(caller, place, own.get().removal());
     }
   }
 
@@ -291,33 +306,29 @@ public final class BucketNames implements ContainerListener {
   }
 
   private Claimed reserve(Caller caller, ObjectPath container) throws InterruptedException {
-    Claimed before = rival(container, confirmedClaims(container));
-    if (before != Claimed.YES) {
-      return before;
+    Place before = confirmed(container);
+    Claimed earlier = rival(container, before.claims());
+    if (earlier != Claimed.YES) {
+      return earlier;
     }
-    String name = nameOf(container);
     NameClaim own = new NameClaim(container.account(), containers.nextClock());
-    store(caller, name, own.attributes());
-    List<NameClaim> after = confirmedClaims(container);
-    Claimed result = rival(container, after);
+    store(caller, before, own.attributes());
+    Place after = confirmed(container);
+    Claimed result = rival(container, after.claims());
     if (result != Claimed.YES) {
-      store(caller, name, own.removal());
+      store(caller, after, own.removal());
       return result;
     }
-    if (own(after, container).isEmpty()) {
+    if (after.claimOf(container).isEmpty()) {
       throw Failure.unavailable("the claim of the bucket's name was gone after it was stored");
     }
     // Outdated claims are older than this one: with a container of Swift's API they would win.
-    for (NameClaim outdated : after) {
+    for (NameClaim outdated : after.claims()) {
       if (!outdated.account().equals(own.account())) {
-        store(caller, name, outdated.removal());
+        store(caller, after, outdated.removal());
       }
     }
     return Claimed.YES;
-  }
-
-  private List<NameClaim> confirmedClaims(ObjectPath container) throws InterruptedException {
-    return NameClaim.in(containers.confirmed(place(nameOf(container))));
   }
 
   /// Whether another account prevents the claim.

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
-import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 
@@ -29,7 +28,7 @@ public final class CachedInfo implements InfoCache {
     this.accounts = new LeaseCache<>(servers, CachedInfo::account, info -> 0, timing, maxBytes / 2);
     this.containers =
         new LeaseCache<>(
-            servers, CachedInfo::container, info -> info.rules().memory(), timing, maxBytes / 2);
+            servers, ContainerInfo::from, info -> info.rules().memory(), timing, maxBytes / 2);
   }
 
   /// A cache without threads, which uses nothing beyond its term.
@@ -47,6 +46,12 @@ public final class CachedInfo implements InfoCache {
     return containers.get(ObjectPath.container(account, container)).parsed();
   }
 
+  @Override
+  public ContainerLookup lookUp(ObjectPath container) {
+    LeaseCache.Lease<ContainerInfo> lease = containers.get(container);
+    return new ContainerLookup(lease.parsed(), lease.isConfirmed());
+  }
+
   /// The state of an account or a container as the servers have told it.
   Settings settings(ObjectPath path) {
     return (path.container() == null ? accounts : containers).get(path).settings();
@@ -58,12 +63,6 @@ public final class CachedInfo implements InfoCache {
     }
     boolean isDeleted = Accounts.isDeleted(Response.empty(settings.status(), settings.headers()));
     return AccountInfo.absent(isDeleted ? AccountInfo.State.DELETED : AccountInfo.State.MISSING);
-  }
-
-  private static ContainerInfo container(Settings settings) {
-    return settings.exists()
-        ? ContainerInfo.of(settings.headers())
-        : ContainerInfo.deleted(ListingHead.of(settings).deleted());
   }
 
   @Override

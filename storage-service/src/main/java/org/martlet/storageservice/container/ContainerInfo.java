@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.Settings;
 import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -63,10 +64,14 @@ public record ContainerInfo(
     return MISSING;
   }
 
-  /// The same if servers remember its deletion.
-  static ContainerInfo deleted(Timestamp at) {
+  /// @param settings of a container that exists or is missing
+  static ContainerInfo from(Settings settings) {
+    if (settings.exists()) {
+      return of(settings.headers());
+    }
+    Timestamp life = ListingHead.of(settings).deleted();
     return new ContainerInfo(
-        false, 0, 0, 0, MISSING.headers, MISSING.rules, at, BucketMirrors.NONE);
+        false, 0, 0, 0, MISSING.headers, MISSING.rules, life, BucketMirrors.NONE);
   }
 
   /// Reads the answer of a container server to HEAD.

@@ -2,12 +2,19 @@ package org.martlet.storageservice.container;
 
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 
 /// Keeps what the cluster stores about a container elsewhere in step with the container.
 ///
 /// - Errors: a [Failure] fails the client's request.
 /// - Threads: the request's own; may block.
 public interface ContainerListener {
+  /// Called first if the container was missing. A rival may have created it since.
+  ///
+  /// @param deletion when the last container of this name was deleted; zero for the first one
+  default void creating(Caller caller, ObjectPath container, Timestamp deletion)
+      throws InterruptedException {}
+
   /// Called before a container is created or changed.
   ///
   /// @param attributes the changes; an empty value removes an attribute

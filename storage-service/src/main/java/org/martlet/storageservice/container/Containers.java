@@ -9,6 +9,7 @@ import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
 import org.martlet.clusterclient.backend.UnwantedBody;
+import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -109,6 +110,20 @@ public final class Containers {
       }
       throw failure;
     }
+  }
+
+  /// The same for a request that creates the container if it is missing.
+  public ContainerLookup lookUp(Caller caller, ObjectPath container) throws InterruptedException {
+    if (!cache.accountInfo(container.account()).exists()) {
+      return new ContainerLookup(ContainerInfo.missing(), false);
+    }
+    Settings found = servers.settings(container, false);
+    if (found.exists()) {
+      caller.concerns(ListingHead.of(found).policy().orElse(0));
+    } else if (!found.isMissing()) {
+      throw Failure.ofStatus(found.status(), "reading the container");
+    }
+    return new ContainerLookup(ContainerInfo.from(found), found.isConfirmed());
   }
 
   /// When a container was created. It checks no right.
@@ -274,6 +289,17 @@ public final class Containers {
   public boolean put(
       Caller caller, ObjectPath path, Headers attributes, Optional<StoragePolicy> policy)
       throws InterruptedException {
+    return put(caller, path, attributes, policy, Optional.empty());
+  }
+
+  /// The same for a request that has done a [#lookUp], and has not waited for its client since.
+  public boolean put(
+      Caller caller,
+      ObjectPath path,
+      Headers attributes,
+      Optional<StoragePolicy> policy,
+      Optional<ContainerLookup> known)
+      throws InterruptedException {
     accounts.require(caller, path.account(), true);
     mustHaveRoom(path, 0);
     checkAcls(path, attributes);
@@ -282,11 +308,35 @@ public final class Containers {
     policy.ifPresentOrElse(
         chosen -> headers.set(BackendHeaders.POLICY_INDEX, chosen.index()),
         () -> headers.set(BackendHeaders.POLICY_DEFAULT, policies.byDefault().index()));
-    boolean isNew = changeAndReport(caller, path, "PUT", headers).status() == 201;
+    Optional<ContainerLookup> before =
+        known.filter(ContainerLookup::isConfirmed).or(() -> cached(path));
+    if (before.isPresent() && !before.get().info().exists()) {
+      for (ContainerListener listener : listeners) {
+        listener.creating(caller, path, before.get().info().life());
+      }
+    }
+    Sender sender = before.map(this::after).orElse(servers::change);
+    boolean isNew = changeAndReport(caller, path, "PUT", headers, sender).status() == 201;
     if (isNew && limits.maxContainers() > 0) {
       cache.forgetAccount(path.account());
     }
     return isNew;
+  }
+
+  /// Empty if nobody can tell: then the policy decides whether the container may be created.
+  private Optional<ContainerLookup> cached(ObjectPath path) {
+    try {
+      return Optional.of(cache.lookUp(path));
+    } catch (Failure unknown) {
+      return Optional.empty();
+    }
+  }
+
+  /// How a PUT goes out after this lookup.
+  private Sender after(ContainerLookup before) {
+    return before.isSurelyMissing()
+        ? put -> servers.create(put, before.info().life())
+        : servers::change;
   }
 
   /// Repeats the creation of a container that exists. This changes nothing, unless the attributes
@@ -310,6 +360,21 @@ public final class Containers {
   /// @param policy the storage policy of its objects; empty for the default
   public void putOwn(Caller caller, ObjectPath path, Headers attributes, OptionalInt policy)
       throws InterruptedException {
+    putOwn(caller, path, attributes, policy, servers::change);
+  }
+
+  /// The same, unless it exists.
+  public void ensureOwn(Caller caller, ObjectPath path, Headers attributes, OptionalInt policy)
+      throws InterruptedException {
+    ContainerLookup before = cache.lookUp(path);
+    if (!before.info().exists()) {
+      putOwn(caller, path, attributes, policy, after(before));
+    }
+  }
+
+  private void putOwn(
+      Caller caller, ObjectPath path, Headers attributes, OptionalInt policy, Sender sender)
+      throws InterruptedException {
     accounts.requireOwn(caller, path.account());
     Headers headers = attributes.copy();
     if (policy.isPresent()) {
@@ -317,7 +382,21 @@ public final class Containers {
     } else {
       headers.set(BackendHeaders.POLICY_DEFAULT, policies.byDefault().index());
     }
-    change(caller, path, "PUT", headers);
+    change(caller, path, "PUT", headers, sender);
+  }
+
+  /// Stores attributes in one of the cluster's own containers that holds nothing else, is found by
+  /// its name alone, and is never deleted.
+  ///
+  /// @param before as this request has read it
+  void note(Caller caller, ObjectPath path, ContainerInfo before, Headers attributes)
+      throws InterruptedException {
+    if (before.exists()) {
+      Headers headers = attributes.copy().set(BackendHeaders.POLICY_INDEX, before.policy());
+      change(caller, path, "POST", headers, servers::note);
+    } else {
+      putOwn(caller, path, attributes, OptionalInt.empty(), servers::note);
+    }
   }
 
   /// Whether the cluster's own containers may not be used without a majority.
@@ -350,15 +429,16 @@ public final class Containers {
     accounts.require(caller, path.account(), false);
     checkAcls(path, attributes);
     checkRoom(path, attributes);
-    changeAndReport(caller, path, "POST", attributes);
+    changeAndReport(caller, path, "POST", attributes, servers::change);
   }
 
-  private Response changeAndReport(Caller caller, ObjectPath path, String method, Headers headers)
+  private Response changeAndReport(
+      Caller caller, ObjectPath path, String method, Headers headers, Sender sender)
       throws InterruptedException {
     for (ContainerListener listener : listeners) {
       listener.changing(caller, path, headers);
     }
-    Response answer = change(caller, path, method, headers);
+    Response answer = change(caller, path, method, headers, sender);
     for (ContainerListener listener : listeners) {
       listener.changed(caller, path, headers);
     }
@@ -452,19 +532,27 @@ public final class Containers {
         new ListingServers.Ask("HEAD", path, "", new Headers(), caller.transactionId()));
   }
 
+  /// One of the changes of [ListingServers].
+  private interface Sender {
+    Response send(ListingServers.Ask ask) throws InterruptedException;
+  }
+
   /// Sends a change. If servers hold a later timestamp, since another proxy's clock runs ahead, the
   /// change is sent again with one that is later still, so that the client's last change wins.
-  private Response change(Caller caller, ObjectPath path, String method, Headers headers)
+  ///
+  /// @param first for the first round; a later one relies on nothing that was read before
+  private Response change(
+      Caller caller, ObjectPath path, String method, Headers headers, Sender first)
       throws InterruptedException {
     Timestamp clock = accounts.nextClock();
-    Response answer = send(caller, path, method, headers, clock);
+    Response answer = first.send(ask(caller, path, method, headers, clock));
     for (int round = 1; answer.status() == 409 && round < MAX_ROUNDS; round++) {
       Timestamp stored = storedClock(caller, path);
       if (!stored.isAfter(clock)) {
         break;
       }
       clock = accounts.clockAfter(stored);
-      answer = send(caller, path, method, headers, clock);
+      answer = servers.change(ask(caller, path, method, headers, clock));
     }
     cache.forgetContainer(path.account(), String.valueOf(path.container()));
     if (!answer.isSuccess()) {
@@ -473,11 +561,10 @@ public final class Containers {
     return answer;
   }
 
-  private Response send(
-      Caller caller, ObjectPath path, String method, Headers headers, Timestamp clock)
-      throws InterruptedException {
+  private static ListingServers.Ask ask(
+      Caller caller, ObjectPath path, String method, Headers headers, Timestamp clock) {
     Headers sent = headers.copy().set(BackendHeaders.TIMESTAMP, clock.internal());
-    return servers.change(new ListingServers.Ask(method, path, "", sent, caller.transactionId()));
+    return new ListingServers.Ask(method, path, "", sent, caller.transactionId());
   }
 
   /// The latest time at which the container was created or deleted, according to any server.

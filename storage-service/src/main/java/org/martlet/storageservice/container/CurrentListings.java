@@ -6,6 +6,7 @@ import org.martlet.clusterclient.backend.Settings;
 import org.martlet.clusterclient.lease.LeasedListings;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 
 /// Listing servers whose reads show the current settings: the lease tells whether a listing exists,
 /// and by which rules it may be read.
@@ -36,7 +37,7 @@ public final class CurrentListings implements ListingServers {
 
   @Override
   public Response delete(Ask ask, Deleter deleter) throws InterruptedException {
-    return servers.delete(ask, deleter);
+    return servers.delete(ask, deleter, cache.settings(ask.path()));
   }
 
   @Override
@@ -57,5 +58,15 @@ public final class CurrentListings implements ListingServers {
   @Override
   public Response change(Ask ask) throws InterruptedException {
     return servers.change(ask);
+  }
+
+  @Override
+  public Response create(Ask put, Timestamp deleted) throws InterruptedException {
+    return servers.create(put, deleted);
+  }
+
+  @Override
+  public Response note(Ask ask) throws InterruptedException {
+    return servers.note(ask);
   }
 }

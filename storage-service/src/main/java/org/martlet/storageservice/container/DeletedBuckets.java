@@ -1,7 +1,6 @@
 package org.martlet.storageservice.container;
 
 import java.nio.charset.StandardCharsets;
-import java.util.OptionalInt;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
@@ -22,10 +21,9 @@ final class DeletedBuckets {
     this.containers = containers;
   }
 
+  /// It does not look first: a marker has no settings that a second creation could hide.
   void add(Caller caller, ObjectPath container) throws InterruptedException {
-    if (!containers.info(marker(container)).exists()) {
-      containers.putOwn(caller, marker(container), new Headers(), OptionalInt.empty());
-    }
+    containers.note(caller, marker(container), ContainerInfo.missing(), new Headers());
   }
 
   /// The tombstone counts, too: an earlier release, or a cluster with full disks, leaves no marker.

@@ -24,4 +24,10 @@ public interface InfoCache {
   void forgetAccount(String account);
 
   void forgetContainer(String account, String container);
+
+  /// The same for somebody who creates the container if it is missing.
+  default ContainerLookup lookUp(ObjectPath container) {
+    return new ContainerLookup(
+        containerInfo(container.account(), String.valueOf(container.container())), false);
+  }
 }

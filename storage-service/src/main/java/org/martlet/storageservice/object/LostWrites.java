@@ -21,7 +21,6 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.ContainerListener;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.InfoCache;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
 
@@ -33,14 +32,12 @@ import org.martlet.storageservice.container.ListingPart;
 /// - Threads: any; blocks.
 ///
 /// @param servers without a cache, which would hide a deleted container
-public record LostWrites(InfoCache cache, ListingServers servers, RacingWrites racing)
-    implements ContainerListener {
+public record LostWrites(ListingServers servers, RacingWrites racing) implements ContainerListener {
   private static final int PAGE = 1000;
 
   @Override
-  public void changing(Caller caller, ObjectPath container, Headers attributes)
+  public void creating(Caller caller, ObjectPath container, Timestamp deletion)
       throws InterruptedException {
-    Timestamp deletion = deletionOf(container);
     if (!FinalDeletion.is(deletion) || !isDeleted(servers.settings(container, false), deletion)) {
       return;
     }
@@ -58,17 +55,6 @@ public record LostWrites(InfoCache cache, ListingServers servers, RacingWrites r
     boolean goesOn = true;
     while (goesOn && rows.hasNext()) {
       goesOn = takeBack(caller, container, deletion, rows.next());
-    }
-  }
-
-  /// Zero if it exists, or nobody can tell: then the policy decides whether it may be created.
-  private Timestamp deletionOf(ObjectPath container) {
-    try {
-      ContainerInfo known =
-          cache.containerInfo(container.account(), String.valueOf(container.container()));
-      return known.exists() ? Timestamp.ZERO : known.life();
-    } catch (Failure unknown) {
-      return Timestamp.ZERO;
     }
   }
 

@@ -201,7 +201,7 @@ public record StorageService(
                 openParts,
                 new CurrentUsage(listingServers, cluster.policies(), cluster.timing().ticker()));
     BucketNames names = names(config, cluster, layers, plain);
-    LostWrites lost = new LostWrites(cache, leased, layers.racing());
+    LostWrites lost = new LostWrites(leased, layers.racing());
     Containers containers =
         plain.followedBy(
             config.buckets().enabled()
