@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Bodies;
@@ -55,6 +56,7 @@ import org.martlet.storageservice.scope.ScopeKeyId;
 import org.martlet.storageservice.scope.ScopeKeys;
 
 /// The proxy's layers over real devices.
+@Isolated // All its classes share the field for the devices.
 abstract class LayersCase {
   static final int LARGEST = 200_000;
   static ObjectDevices devices;
