@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
@@ -20,6 +19,7 @@ import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
+import org.martlet.storageservice.container.ContainerChanges.Sender;
 import org.martlet.storageservice.policy.Action;
 
 /// Operations on containers.
@@ -30,20 +30,15 @@ import org.martlet.storageservice.policy.Action;
 /// - Errors: a [Failure], or the caller's own exception if a right is missing.
 /// - Threads: any; blocks.
 public final class Containers {
-  /// How often a change is sent at most, each time with a later timestamp, if servers hold one from
-  /// a clock that runs ahead.
-  private static final int MAX_ROUNDS = 3;
-
   private static final int SMALL_FIELDS = 2 << 10;
   private static final int MAX_FIELDS = 52 << 10;
 
   private static final List<String> ACLS = List.of("X-Container-Read", "X-Container-Write");
-  private static final List<String> CLOCKS =
-      List.of(BackendHeaders.PUT_TIMESTAMP, BackendHeaders.DELETE_TIMESTAMP);
 
   private final ListingServers servers;
   private final Accounts accounts;
   private final InfoCache cache;
+  private final ContainerChanges changes;
   private final StoragePolicies policies;
   private final AccountLimits limits;
   private final List<ContainerListener> listeners;
@@ -69,6 +64,7 @@ public final class Containers {
     this.servers = servers;
     this.accounts = accounts;
     this.cache = cache;
+    this.changes = new ContainerChanges(servers, accounts, cache);
     this.policies = policies;
     this.limits = limits;
     this.listeners = listeners;
@@ -382,7 +378,7 @@ public final class Containers {
     } else {
       headers.set(BackendHeaders.POLICY_DEFAULT, policies.byDefault().index());
     }
-    change(caller, path, "PUT", headers, sender);
+    changes.send(caller, path, "PUT", headers, sender);
   }
 
   /// Stores attributes in one of the cluster's own containers that holds nothing else, is found by
@@ -393,7 +389,7 @@ public final class Containers {
       throws InterruptedException {
     if (before.exists()) {
       Headers headers = attributes.copy().set(BackendHeaders.POLICY_INDEX, before.policy());
-      change(caller, path, "POST", headers, servers::note);
+      changes.send(caller, path, "POST", headers, servers::note);
     } else {
       putOwn(caller, path, attributes, OptionalInt.empty(), servers::note);
     }
@@ -438,7 +434,7 @@ public final class Containers {
     for (ContainerListener listener : listeners) {
       listener.changing(caller, path, headers);
     }
-    Response answer = change(caller, path, method, headers, sender);
+    Response answer = changes.send(caller, path, method, headers, sender);
     for (ContainerListener listener : listeners) {
       listener.changed(caller, path, headers);
     }
@@ -521,72 +517,6 @@ public final class Containers {
 
   /// Whether any server remembers a deletion of the container.
   boolean hasTombstone(ObjectPath path) throws InterruptedException {
-    return servers.readAll(new ListingServers.Ask("HEAD", path, "", new Headers(), "-")).stream()
-        .map(head -> clock(head.headers().get(BackendHeaders.DELETE_TIMESTAMP)))
-        .anyMatch(deleted -> deleted.isAfter(Timestamp.ZERO));
-  }
-
-  /// The answers of most servers to a HEAD of the container.
-  private List<Response> heads(Caller caller, ObjectPath path) throws InterruptedException {
-    return servers.readAll(
-        new ListingServers.Ask("HEAD", path, "", new Headers(), caller.transactionId()));
-  }
-
-  /// One of the changes of [ListingServers].
-  private interface Sender {
-    Response send(ListingServers.Ask ask) throws InterruptedException;
-  }
-
-  /// Sends a change. If servers hold a later timestamp, since another proxy's clock runs ahead, the
-  /// change is sent again with one that is later still, so that the client's last change wins.
-  ///
-  /// @param first for the first round; a later one relies on nothing that was read before
-  private Response change(
-      Caller caller, ObjectPath path, String method, Headers headers, Sender first)
-      throws InterruptedException {
-    Timestamp clock = accounts.nextClock();
-    Response answer = first.send(ask(caller, path, method, headers, clock));
-    for (int round = 1; answer.status() == 409 && round < MAX_ROUNDS; round++) {
-      Timestamp stored = storedClock(caller, path);
-      if (!stored.isAfter(clock)) {
-        break;
-      }
-      clock = accounts.clockAfter(stored);
-      answer = servers.change(ask(caller, path, method, headers, clock));
-    }
-    cache.forgetContainer(path.account(), String.valueOf(path.container()));
-    if (!answer.isSuccess()) {
-      throw Failure.ofStatus(answer.status(), "changing the container");
-    }
-    return answer;
-  }
-
-  private static ListingServers.Ask ask(
-      Caller caller, ObjectPath path, String method, Headers headers, Timestamp clock) {
-    Headers sent = headers.copy().set(BackendHeaders.TIMESTAMP, clock.internal());
-    return new ListingServers.Ask(method, path, "", sent, caller.transactionId());
-  }
-
-  /// The latest time at which the container was created or deleted, according to any server.
-  private Timestamp storedClock(Caller caller, ObjectPath path) throws InterruptedException {
-    Timestamp newest = Timestamp.ZERO;
-    for (Response head : heads(caller, path)) {
-      for (String name : CLOCKS) {
-        newest = Timestamp.max(newest, clock(head.headers().get(name)));
-      }
-    }
-    return newest;
-  }
-
-  /// Parses a timestamp. A missing or malformed one counts as older than all others.
-  private static Timestamp clock(@Nullable String text) {
-    if (text == null) {
-      return Timestamp.ZERO;
-    }
-    try {
-      return Timestamp.parse(text);
-    } catch (IllegalArgumentException e) {
-      return Timestamp.ZERO;
-    }
+    return changes.hasTombstone(path);
   }
 }
