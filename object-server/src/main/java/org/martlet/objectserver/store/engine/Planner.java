@@ -40,9 +40,10 @@ final class Planner {
       }
     }
     return switch (mutation) {
-      case Mutation.Put put when put.body() instanceof KeptBody kept ->
-          keep(put.record(), kept, current);
-      case Mutation.Put put -> replace(put.record(), put.body(), current);
+      case Mutation.Put put ->
+          put.body() instanceof KeptBody kept
+              ? keep(put.record(), kept, current)
+              : replace(put.record(), put.body(), current);
       case Mutation.Delete delete -> replace(delete.record(), null, current);
       case Mutation.Post post -> post(post, current);
       case Mutation.Apply apply -> apply(apply, current);
