@@ -93,7 +93,8 @@ final class DeleteObjects {
           "The document must have 1 to " + S3Limits.DELETED_KEYS + " objects.");
     }
     Payer payer = Payer.of(request.caller(), request.bucket().account());
-    waves.each(payer, outcomes, DeletionWaves.MOST, outcome -> delete(request, outcome));
+    int most = DeletionWaves.mostFor(outcomes.stream().map(one -> one.wanted.key).toList());
+    waves.each(payer, outcomes, most, outcome -> delete(request, outcome));
     return answer(outcomes, quiet).response();
   }
 

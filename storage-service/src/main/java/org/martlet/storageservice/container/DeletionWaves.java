@@ -1,6 +1,7 @@
 package org.martlet.storageservice.container;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.ImmutableMultiset;
 import java.time.Duration;
 import java.util.List;
 
@@ -32,6 +33,15 @@ public final class DeletionWaves {
   public DeletionWaves(SharedMemory heap, Ticker ticker) {
     this.memory = heap.pool(OF_ALL * BYTES);
     this.ticker = ticker;
+  }
+
+  /// The most deletions in a wave for these names. With Object Lock, the versions of one name
+  /// contend for it, and more of them at once only take longer.
+  public static int mostFor(List<String> names) {
+    return ImmutableMultiset.copyOf(names).entrySet().stream()
+            .anyMatch(one -> one.getCount() > LEAST)
+        ? LEAST
+        : MOST;
   }
 
   /// Returns when all deletions have ended, or as soon as one of them throws.

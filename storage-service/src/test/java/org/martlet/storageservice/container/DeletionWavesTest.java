@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,6 +54,15 @@ class DeletionWavesTest {
     assertThat(waves(new SharedMemory(1 << 30), DeletionWaves.MOST, Duration.ofMillis(25)))
         .startsWith(16, 40, 40)
         .allMatch(size -> size <= 40);
+  }
+
+  @Test
+  void manyVersionsOfOneNameKeepTheWavesSmall() {
+    List<String> names = new ArrayList<>(NAMES.stream().map(String::valueOf).toList());
+    names.addAll(Collections.nCopies(16, "often"));
+    assertThat(DeletionWaves.mostFor(names)).isEqualTo(256);
+    names.add("often");
+    assertThat(DeletionWaves.mostFor(names)).isEqualTo(16);
   }
 
   @Test
