@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.World;
@@ -77,8 +78,7 @@ class InnerRequestsIT {
     site.must(Call.s3("PUT", "/files"));
     assertThat(site.must(Call.s3("GET", "/")).text()).contains("<Name>files</Name>");
     site.must(Call.s3("PUT", "/files/a").document("12345"));
-    site.runServices();
-    assertThat(bytesOfAccount()).contains("5");
+    Waiting.await("the report of the object", () -> bytesOfAccount().equals(Optional.of("5")));
 
     site.must(Call.s3("DELETE", "/files/a"));
     site.must(Call.s3("DELETE", "/files"));
