@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.common.http.Request;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.World;
 
 /// How many requests a proxy with one disk sends for the operations that test suites repeat most.
-/// Leases and services add some more each second, so the cheapest of a few rounds counts.
+/// In a slow round, the lease of the bucket is renewed, so the cheapest of a few rounds counts.
 @Tag("store")
 @Tag("short")
 @Isolated
@@ -25,10 +28,7 @@ class InnerRequestsIT {
   private final World world = new World();
   private final OpenSite site = new OpenSite(world, "disks=1x1");
 
-  /// Without any stored user, each request would look for their container.
-  InnerRequestsIT() throws IOException {
-    site.must(Call.admin("POST", "/users").document("{'user': 'main:ann'}"));
-  }
+  InnerRequestsIT() throws IOException {}
 
   @AfterEach
   void close() throws IOException {
@@ -37,12 +37,21 @@ class InnerRequestsIT {
     assertThat(defect).isEmpty();
   }
 
-  private long count(Runnable work) {
+  private long count(String bucket, Runnable work) {
+    AtomicLong count = new AtomicLong();
     world.awaitQuiet();
-    long before = world.network.requests();
+    world.network.listen(request -> count.addAndGet(isRegular(request, bucket) ? 0 : 1));
     work.run();
     world.awaitQuiet();
-    return world.network.requests() - before;
+    return count.get();
+  }
+
+  /// Reports and the leases of accounts and users come with time, whatever clients do.
+  private static boolean isRegular(Request request, String bucket) {
+    return request.method().equals("UPDATE")
+        || (request.method().equals("HEAD")
+            && request.headers().contains(BackendHeaders.LEASE_HOLDER)
+            && !request.target().contains(bucket));
   }
 
   private void upload(String path) {
@@ -57,14 +66,14 @@ class InnerRequestsIT {
     long deletion = Long.MAX_VALUE;
     for (int round = 0; round < ROUNDS; round++) {
       String used = "/used-" + round;
-      creation = Math.min(creation, count(() -> site.must(Call.s3("PUT", used))));
+      creation = Math.min(creation, count(used, () -> site.must(Call.s3("PUT", used))));
       site.must(Call.s3("HEAD", used));
-      firstUpload = Math.min(firstUpload, count(() -> upload(used + "/a")));
-      laterUpload = Math.min(laterUpload, count(() -> upload(used + "/b")));
+      firstUpload = Math.min(firstUpload, count(used, () -> upload(used + "/a")));
+      laterUpload = Math.min(laterUpload, count(used, () -> upload(used + "/b")));
       String empty = "/empty-" + round;
       site.must(Call.s3("PUT", empty));
       site.must(Call.s3("HEAD", empty));
-      deletion = Math.min(deletion, count(() -> site.must(Call.s3("DELETE", empty))));
+      deletion = Math.min(deletion, count(empty, () -> site.must(Call.s3("DELETE", empty))));
     }
     assertThat(creation).as("CreateBucket").isLessThanOrEqualTo(8);
     assertThat(deletion).as("DeleteBucket").isLessThanOrEqualTo(12);

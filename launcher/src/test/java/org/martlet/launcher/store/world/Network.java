@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.martlet.common.budget.Priority;
@@ -37,6 +38,7 @@ public final class Network {
   private final AtomicLong faults = new AtomicLong();
   private final AtomicLong removals = new AtomicLong();
   private volatile long lastActive = System.nanoTime();
+  private volatile Consumer<Request> listener = request -> {};
   private volatile Trap trap;
   private volatile String dead = "";
   private volatile String missed = "";
@@ -93,6 +95,11 @@ public final class Network {
     Optional<Trap> last = trap();
     trap = null;
     last.ifPresent(one -> one.release(Integer.MAX_VALUE));
+  }
+
+  /// Shows it every request from now on, in place of the listener before.
+  public void listen(Consumer<Request> next) {
+    listener = next;
   }
 
   public long requests() {
@@ -222,6 +229,7 @@ public final class Network {
       lastActive = System.nanoTime();
       running.add(this);
       requests.incrementAndGet();
+      listener.accept(request);
       if (!isRead(request) && !ROUTINE.matcher(request.target()).find()) {
         writes.incrementAndGet();
       }
