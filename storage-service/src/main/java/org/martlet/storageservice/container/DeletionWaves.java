@@ -49,6 +49,11 @@ public final class DeletionWaves {
   /// @param most deletions in a wave
   public <T> void each(Payer payer, List<T> names, int most, FewAtOnce.Task<T> deletion)
       throws InterruptedException {
+    if (most <= LEAST) {
+      // Waves that cannot grow would only wait for their slowest deletion.
+      FewAtOnce.each(names, most, deletion);
+      return;
+    }
     long wanted = LEAST;
     for (int done = 0; done < names.size(); ) {
       try (SharedMemory.Part part = memory.part(payer)) {

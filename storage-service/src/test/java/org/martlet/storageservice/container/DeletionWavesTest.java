@@ -73,7 +73,23 @@ class DeletionWavesTest {
 
   @Test
   void theOperatorsLimitHolds() throws Exception {
-    assertThat(waves(new SharedMemory(1 << 30), 2, Duration.ZERO)).containsOnly(2);
+    assertThat(waves(new SharedMemory(1 << 30), 24, Duration.ofMillis(1))).containsOnly(16, 24);
+  }
+
+  @Test
+  void aLimitBelowTheFirstWaveIsTheNumberOfThreads() throws Exception {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    new DeletionWaves(new SharedMemory(1 << 30), Ticker.systemTicker())
+        .each(
+            PAYER,
+            NAMES,
+            2,
+            name -> {
+              threads.add(Thread.currentThread());
+              deleted.add(name);
+            });
+    assertThat(threads).hasSizeBetween(1, 2);
+    assertThat(deleted).hasSameSizeAs(NAMES);
   }
 
   @Test
