@@ -50,32 +50,32 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
 
-    <netty.version>4.2.18.Final</netty.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <guava.version>33.5.0-jre</guava.version>
-    <micrometer.version>1.16.0</micrometer.version>
-    <jackson.version>3.1.0</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <pickle.version>1.5</pickle.version>
     <hash4j.version>0.31.0</hash4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <nimbus.version>10.10</nimbus.version>
-    <unboundid.version>7.0.6</unboundid.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <nimbus.version>10.11.1</nimbus.version>
+    <unboundid.version>7.0.7</unboundid.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.21</logback.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.1</junit.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>5.14.5</junit.version>
     <!-- Stays at this version on purpose. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <jclouds.version>2.7.0</jclouds.version>
-    <selenium.version>4.54.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <axe.version>4.11.1</axe.version>
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
