@@ -17,7 +17,7 @@ import org.martlet.common.tls.NewCertificate;
 ///
 /// Only addresses and paths are replaced. The first server is the given one; the second is down.
 final class ReverseProxy implements AutoCloseable {
-  private static final Path PAGE = MartletProcess.home().resolve("docs/run/reverse-proxy.md");
+  private static final Path PAGE = MartletProcess.home().resolve("docs/run/tls.md");
 
   /// Stands for Debian's `nginx.conf`, which also turns `gzip` on.
   private static final String NGINX_CONF =
