@@ -99,8 +99,9 @@ class RecipesIT {
   }
 
   private static Stream<String> sections() throws IOException {
-    return Stream.of(Files.readString(Path.of("../docs/run/openid-recipes.md")).split("\n## "))
-        .skip(1);
+    String page = Files.readString(Path.of("../docs/run/openid-connect.md"));
+    String recipes = page.split("\n## Recipes ")[1].split("\n## ")[0];
+    return Stream.of(recipes.split("\n### ")).skip(1);
   }
 
   @ParameterizedTest
