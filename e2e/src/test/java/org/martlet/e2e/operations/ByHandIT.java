@@ -18,10 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ByHandIT {
   private static final List<String> MACHINES = List.of("s1", "s2", "s3", "s4");
 
-  /// Each page goes on with the cluster that the one before it has left.
-  private static final List<String> PAGES =
-      List.of("install-by-hand", "change-by-hand", "operate-by-hand");
-
   private static final Path TRANSCRIPT = Path.of("target", "by-hand.txt");
 
   @TempDir Path work;
@@ -33,9 +29,7 @@ class ByHandIT {
     assumeTrue(missing.isEmpty(), missing.orElse(""));
     try (Hosts machines = Hosts.start(work, MACHINES)) {
       Operator operator = new Operator(machines, TRANSCRIPT);
-      for (String page : PAGES) {
-        operator.follow(page, block -> true);
-      }
+      operator.follow("by-hand", block -> true);
     }
   }
 }
