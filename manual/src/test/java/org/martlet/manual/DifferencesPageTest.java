@@ -17,15 +17,15 @@ class DifferencesPageTest {
   private static final Path DIFFERENCES =
       Checkout.HOME.resolve("e2e/src/test/resources/swift-answers/differences.json");
 
-  private static final String HEAD = "| Request | Swift | Here | Why, and what it costs |";
+  private static final String HEAD = "| Request | Swift | Martlet | Reason and consequence |";
 
   @Test
   void theManualShowsThemAll() throws IOException {
-    List<String> page = Files.readAllLines(Checkout.HOME.resolve("docs/use/swift.md"));
+    List<String> page = Files.readAllLines(Checkout.HOME.resolve("docs/reference/swift-api.md"));
     List<String> rows =
         JsonMapper.shared().readTree(DIFFERENCES).valueStream().map(this::row).toList();
     assertThat(page.stream().skip(page.indexOf(HEAD) + 2).takeWhile(line -> line.startsWith("|")))
-        .as("the table in docs/use/swift.md")
+        .as("the table in docs/reference/swift-api.md")
         .isNotEmpty()
         .containsExactlyElementsOf(rows);
   }
