@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// The table in `docs/use/s3-operations.md` is generated from [S3Operation].
+/// The table in `docs/reference/s3-operations.md` is generated from [S3Operation].
 class OperationsPageTest {
-  private static final Path PAGE = Path.of("../docs/use/s3-operations.md");
+  private static final Path PAGE = Path.of("../docs/reference/s3-operations.md");
   private static final String HEAD =
       "| Operation | Request | Action in policies | With `versionId` |\n| --- | --- | --- | --- |\n";
   private static final Pattern TABLE = Pattern.compile(Pattern.quote(HEAD) + "(\\|.*\n)*");
