@@ -57,7 +57,7 @@ class OperationsIT {
       install();
       follow("change", "upgrade");
       clientsOutliveNewSecretsButNotALeak();
-      follow("key-file", "backup", "replace-disk");
+      follow("key-managers", "backup", "replace-disk");
       awaitHealth();
       follow("recover");
       awaitHealth();
