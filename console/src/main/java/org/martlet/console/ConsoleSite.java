@@ -24,7 +24,7 @@ import org.martlet.common.model.Sha256;
 ///
 /// - Threads: any.
 final class ConsoleSite {
-  private static final String PREACT = "/META-INF/resources/webjars/preact/10.28.0/";
+  private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/";
   private static final String HTM = "/META-INF/resources/_static/htm/3.1.1/";
 
   /// The files from libraries; all others are in `console/`.
