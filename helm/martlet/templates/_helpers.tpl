@@ -20,11 +20,26 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: server
 {{- end }}
 
+{{/*
+The Job and the first pod mount one claim. Under SELinux, each would get a level of its own, and the later one would take the
+files from the other. So all pods of a release get one level. OpenShift, where the ids are null, assigns it and allows no other.
+*/}}
+{{- define "martlet.podSecurity" -}}
+{{- $context := deepCopy (.Values.podSecurityContext | default dict) -}}
+{{- $selinux := $context.seLinuxOptions | default dict -}}
+{{- if and (not (kindIs "invalid" $context.runAsUser)) (not $selinux.level) -}}
+{{- $hash := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum | adler32sum | atoi -}}
+{{- $level := printf "s0:c%d,c%d" (mod $hash 512) (add 512 (mod (div $hash 65536) 512)) -}}
+{{- $_ := set $context "seLinuxOptions" (set $selinux "level" $level) -}}
+{{- end -}}
+{{- toJson $context -}}
+{{- end }}
+
 {{/* What the pods of the servers and of the Job have in common. */}}
 {{- define "martlet.pod" -}}
 # They would be variables that begin with MARTLET_.
 enableServiceLinks: false
-securityContext: {{ toJson .Values.podSecurityContext }}
+securityContext: {{ include "martlet.podSecurity" . }}
 nodeSelector: {{ toJson .Values.nodeSelector }}
 tolerations: {{ toJson .Values.tolerations }}
 {{- with .Values.serviceAccountName }}

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,25 @@ class HelmChartIT {
             "\"nvme\"");
     assertThat(succeeds(helm("template", "fast.size=5Gi,fast.drain=true")))
         .contains("- --no-fast", "{name: fast, mountPath: /mnt/fast}");
+  }
+
+  /// Otherwise SELinux lets only one of them use the claim that they share.
+  @Test
+  void theJobAndThePodsHaveOneSelinuxLevelUnlessOpenShiftAssignsIt() {
+    List<String> levels = levels("replicas=3");
+    assertThat(levels).hasSize(2).containsOnly(levels.getFirst());
+    assertThat(levels.getFirst()).matches("s0:c\\d+,c\\d+");
+    assertThat(levels("podSecurityContext.seLinuxOptions.level=s0:c7"))
+        .containsExactly("s0:c7", "s0:c7");
+    assertThat(levels("podSecurityContext.runAsUser=null")).isEmpty();
+  }
+
+  private List<String> levels(String values) {
+    return Pattern.compile("\"seLinuxOptions\":\\{\"level\":\"([^\"]*)\"")
+        .matcher(succeeds(helm("template", values)))
+        .results()
+        .map(found -> found.group(1))
+        .toList();
   }
 
   @Test
