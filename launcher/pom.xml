@@ -148,6 +148,9 @@
     <finalName>martlet</finalName>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <directory>src/main/filtered</directory>
         <filtering>true</filtering>
       </resource>
@@ -173,6 +176,28 @@
                   <arg line="rev-parse HEAD"/>
                 </exec>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- For martlet notices. -->
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <outputDirectory>${project.build.outputDirectory}/org/martlet/launcher/notices</outputDirectory>
+              <skipAttach>true</skipAttach>
+              <verbose>false</verbose>
             </configuration>
           </execution>
         </executions>

@@ -56,6 +56,7 @@ import org.martlet.common.runtime.Version;
 import org.martlet.control.cluster.Platform;
 import org.martlet.control.log.Logging;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.launcher.notices.NoticesCommand;
 import org.martlet.launcher.role.ContainerServerCommand;
 import org.martlet.launcher.role.KeepPortsCommand;
 import org.martlet.launcher.role.NetworkMemory;
@@ -268,7 +269,11 @@ public final class Martlet implements Runnable {
             new RingCommand(),
             new GetNodesCommand()),
         CommandGroup.of(
-            "Get help", new HelpCommand(), new CompletionCommand(), new ManPagesCommand()));
+            "Get help",
+            new HelpCommand(),
+            new CompletionCommand(),
+            new ManPagesCommand(),
+            new NoticesCommand()));
   }
 
   /// For a mistake of the user, or a file that cannot be used, prints only a message. Anything else

@@ -45,7 +45,7 @@ class GrammarTest {
               "mirror (retry|break|resync|dismiss|accept-removals)|identity revoke",
               "encryption (rewrap|rotate|erase|backup|restore)",
               "rejoin-device|confirm-clock|init-device|ring (create|push|wait|pull|seal)",
-              "help|completion|man-pages"));
+              "help|completion|man-pages|notices"));
 
   /// These have the command lines of Swift's and MinIO's programs.
   private static final Pattern FOREIGN = Pattern.compile("ring-builder.*|get-nodes|server");
