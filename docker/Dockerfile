@@ -49,7 +49,8 @@ COPY cli/src cli/src
 ARG COMMIT=""
 RUN mvn $MAVEN_FLAGS "-Dmartlet.commit=$COMMIT" package
 
-FROM eclipse-temurin:25-jre AS runtime
+# One release of Java on one release of Ubuntu: the short tags move. The tests read the name from this line.
+FROM eclipse-temurin:25.0.5_8-jre-noble AS runtime
 # The id is fixed, so that later images can use the files in existing volumes.
 ARG ID=10001
 RUN groupadd --system --gid $ID martlet \
@@ -67,6 +68,7 @@ COPY etc/*.toml /usr/share/martlet/etc/
 RUN rm /etc/martlet/cluster.toml \
     && sed -i 's/^unique_bucket_names = true$/# &/' /etc/martlet/proxy-server.toml \
     && ln -s /opt/martlet/martlet /usr/local/bin/martlet \
+    && martlet notices /opt/martlet \
     && martlet make-archive
 
 # The servers listen on all addresses of the container. docs/run/docker.md explains these variables.

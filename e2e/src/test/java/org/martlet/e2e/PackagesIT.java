@@ -54,6 +54,37 @@ class PackagesIT {
   }
 
   @Test
+  void noticesAndBillOfMaterialsCoverEveryJar() throws IOException {
+    Path check = HOME.resolve("packaging/check-notices");
+    Path unpacked = Files.createDirectory(machine.resolve("tarball"));
+    run("tar", "-xzf", tarball, "-C", unpacked, "--strip-components=1");
+    run(check, unpacked.resolve("lib"), unpacked);
+
+    run("dpkg-deb", "--extract", debian, machine);
+    Path documents = machine.resolve("usr/share/doc/martlet");
+    run(check, machine.resolve("usr/share/martlet/lib"), documents);
+    assertThat(Files.readString(documents.resolve("copyright")))
+        .contains("Eclipse Public License", "Irmen de Jong", "Zstandard", "The Netty Project")
+        .contains("SIL OPEN FONT LICENSE", "Legion of the Bouncy Castle", "Apache License");
+    assertThat(Files.readString(documents.resolve("martlet.cdx.json"))).contains("openjdk@25");
+
+    Files.createFile(unpacked.resolve("lib/stray-1.0.jar"));
+    assertThat(
+            MartletProcess.run(List.of(check + "", unpacked + "/lib", unpacked + ""), null)
+                .output())
+        .contains("notices lack stray-1.0.jar", "materials lacks stray-1.0.jar");
+  }
+
+  @Test
+  void theLinksBetweenThePagesOfThePackageLeadSomewhere() throws IOException {
+    run("dpkg-deb", "--extract", debian, machine);
+    Path documents = machine.resolve("usr/share/doc/martlet");
+    assertThat(Files.readString(documents.resolve("README.md"))).contains("](ARCHITECTURE.md)");
+    assertThat(Files.readString(documents.resolve("ARCHITECTURE.md"))).doesNotContain("](docs/");
+    assertThat(Files.readString(documents.resolve("run/upgrade.md"))).contains("](../CHANGELOG.md");
+  }
+
+  @Test
   void theTarballOfAReleaseStartsFromItsCache() throws IOException {
     Path whole = machine.resolve("martlet.tar.gz");
     run(HOME.resolve("packaging/pack"), "--tar", whole);

@@ -22,7 +22,7 @@ final class Checkout {
 
   /// The manual's pages, in Markdown.
   static List<Path> pages() throws IOException {
-    return files("(README|ARCHITECTURE|CONTRIBUTING|CHANGELOG|bench/README|docs/.*)\\.md");
+    return files("(README|ARCHITECTURE|CONTRIBUTING|CHANGELOG|SECURITY|bench/README|docs/.*)\\.md");
   }
 
   /// @param pattern for the whole path from [#HOME]

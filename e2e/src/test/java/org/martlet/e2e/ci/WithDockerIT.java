@@ -25,6 +25,7 @@ class WithDockerIT {
     checkout = new Sandbox(root);
     checkout.copy(".ci/with-docker");
     checkout.copy(".ci/steps.sh");
+    checkout.write("docker/Dockerfile", "FROM builder:1 AS build\nFROM base:2 AS runtime\n");
     Files.createDirectory(root.resolve("tmp"));
     program(".ci/install", "touch installed");
     program(".ci/stand-in", "echo $2 >>images");
@@ -59,7 +60,7 @@ class WithDockerIT {
     Finished finished = withDocker();
     assertThat(finished.output()).contains("stand in for", "job at unix://", "may restart");
     assertThat(finished.exitCode()).isEqualTo(7);
-    assertThat(root.resolve("images")).hasContent("eclipse-temurin:25-jre");
+    assertThat(root.resolve("images")).hasContent("base:2");
     assertNothingIsLeft();
   }
 
