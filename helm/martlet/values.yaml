@@ -34,7 +34,7 @@ disks:
   count: 1
   size: 10Gi
   storageClass: ""
-# With a size, a claim on an SSD for indexes and listings (docs/run/ssd.md). "drain" moves them back to the disks.
+# With a size, a claim on an SSD for indexes and listings (docs/run/replace-disk.md). "drain" moves them back to the disks.
 fast:
   size: ""
   storageClass: ""
@@ -93,7 +93,7 @@ tolerations: []
 affinity: {}
 # Of the servers. A constraint without a labelSelector counts the servers of this release.
 topologySpreadConstraints: []
-# On OpenShift, set the three ids to null.
+# On OpenShift, set the three ids to null. With a runAsUser, all pods get one SELinux level; seLinuxOptions.level names another.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

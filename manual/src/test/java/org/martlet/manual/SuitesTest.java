@@ -62,7 +62,7 @@ class SuitesTest {
     assertThat(find("(?m)^(\\w\\S*) +\\S", features))
         .map(page -> Checkout.HOME.resolve("docs/" + page + ".md"))
         .as("the pages in .ci/features")
-        .containsExactlyInAnyOrderElementsOf(Checkout.files("docs/(use|run)/.*\\.md"));
+        .hasSameElementsAs(Checkout.files("docs/(use|run)/.*\\.md"));
     String scripts = read(".ci/run") + suites;
     assertThat(find("(?m)^\\w\\S* +(\\w.*)", features))
         .allMatch(test -> test.contains("/") ? scripts.contains(test) : exists(test), "is run");

@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 /// in random order and with random names. After each step:
 ///
 /// - a key without the mark has been refused
-/// - the storage servers have only changes that `docs/use/members.md` allows the caller, whatever
+/// - the storage servers have only changes that `docs/use/users.md` allows the caller, whatever
 ///   the response said
 /// - the caller reaches no bucket that it did not reach at the beginning
 /// - the operators' keys still sign

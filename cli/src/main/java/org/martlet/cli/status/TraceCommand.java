@@ -60,7 +60,9 @@ public final class TraceCommand extends DirectCommand {
       description = "Also ask this proxy, which cluster.toml does not name.")
   private List<String> servers = List.of();
 
-  @Option(names = "--json", description = "Print a line of JSON for each (docs/run/trace.md).")
+  @Option(
+      names = "--json",
+      description = "Print a line of JSON for each (docs/run/troubleshooting.md).")
   private boolean json;
 
   @Override

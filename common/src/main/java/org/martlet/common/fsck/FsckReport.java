@@ -8,7 +8,7 @@ import org.martlet.common.job.JobStatus;
 
 /// The state of a check.
 ///
-/// - Shape: as JSON, `docs/run/fsck.md`.
+/// - Shape: as JSON, `docs/run/recover.md`.
 ///
 /// @param begun in milliseconds since the epoch; it tells one check from the next
 /// @param note what it does or waits for

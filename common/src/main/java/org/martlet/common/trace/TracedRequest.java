@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /// A request that has ended. No text has a secret; one that is unknown is empty.
 ///
-/// - Shape: `docs/run/trace.md`.
+/// - Shape: `docs/run/troubleshooting.md`.
 public record TracedRequest(
     Instant time,
     String proxy,

@@ -30,7 +30,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
-/// Moves in from a real MinIO while clients work, as `docs/run/migrate-live.md` says.
+/// Moves in from a real MinIO while clients work, as `docs/run/migrate.md` says.
 @Tag("import")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LiveImportProbeIT {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.martlet.e2e.rights.Statement.Condition;
 
-/// The conditions of generated policies, with the meanings that `docs/use/bucket-policies.md`
+/// The conditions of generated policies, with the meanings that `docs/reference/permissions.md`
 /// gives. None has `StringNotLike`, which exempts the observer.
 final class Conditions {
   static final Condition NONE = new Condition("", (sender, need) -> true, false);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A right that an effect takes: a row of the tables in `docs/use/access.md`.
+/// A right that an effect takes: a row of the tables in `docs/reference/permissions.md`.
 ///
 /// @param action without `s3:`
 /// @param key empty for the bucket
