@@ -16,16 +16,20 @@ import org.martlet.e2e.MartletProcess.Finished;
 /// What `.ci/run` installs and starts. The programs that it calls only print their arguments.
 @Tag("scripts")
 class RunIT {
+  private static final String COMMIT = "git -c user.name=t -c user.email=t commit -qam change";
+  private static final String ALL = "XDG_CACHE_HOME=$PWD/cache .ci/run --all";
+
   private Sandbox checkout;
 
   @BeforeEach
   void aCheckoutWithThreeSuites(@TempDir Path root) throws IOException {
     checkout = new Sandbox(root);
-    for (String script : List.of("run", "suites.sh", "new-seeds", "report")) {
+    for (String script : List.of("run", "all", "suites.sh", "new-seeds", "report")) {
       checkout.copy(".ci/" + script);
     }
     for (String fake :
-        List.of("install", "maven", "shellcheck", "with-docker", "../console/check")) {
+        List.of(
+            "install", "maven", "shellcheck", "with-docker", "../console/check", "../site/build")) {
       checkout.write(".ci/" + fake, "#!/bin/sh\necho \"${0##*/} $*\"\n[ \"$0\" != \"$BROKEN\" ]\n");
     }
     checkout.write(".ci/allowed-skips", "");
@@ -45,7 +49,9 @@ class RunIT {
           about = other stories
           command = .ci/new-seeds
         """);
-    assertThat(checkout.run("chmod +x .ci/* console/check").exitCode()).isZero();
+    assertThat(checkout.run("chmod +x .ci/* console/check site/build").exitCode()).isZero();
+    checkout.write(".gitignore", "cache/\n");
+    passing("git init -q && git add . && " + COMMIT);
   }
 
   private String passing(String command) {
@@ -72,14 +78,46 @@ class RunIT {
 
   @Test
   void allLeavesNothingOutAndPrintsItsSeed() {
-    assertThat(passing("env -u MARTLET_TEST_SEED .ci/run --all"))
-        .contains(
-            "chromium rclone slapd",
-            "maven verify\n",
-            "browser|identity",
-            "left out ----\n  nothing")
-        .containsPattern("(?s)the new seed is (\\d+);.*-Dsim.further=\\1 .*-Dchaos.seed=\\1 ");
+    assertThat(passing("env -u MARTLET_TEST_SEED " + ALL))
+        .containsSubsequence("maven verify\n", "-Dsuites=browser\n", "-Dsuites=identity\n")
+        .containsPattern("(?s)the new seed is (\\d+);.*-Dsim.further=\\1 .*-Dchaos.seed=\\1 ")
+        .endsWith("4 of 4 have passed\n");
     assertThat(passing("MARTLET_TEST_SEED=7 .ci/run new-seeds")).contains("-Dproperty.seed=7 ");
+  }
+
+  @Test
+  void allGoesOnAfterAFailureAndThenRepeatsOnlyWhatHasNotPassed() {
+    Finished first = checkout.run("BROKEN=.ci/shellcheck " + ALL);
+    assertThat(first.output()).containsPattern("FAILED +gate ").endsWith("3 of 4 have passed\n");
+    assertThat(first.exitCode()).isOne();
+
+    assertThat(passing(ALL)).contains("maven verify\n").doesNotContain("-Dsuites=browser");
+    assertThat(passing(ALL)).doesNotContain("maven ").endsWith("4 of 4 have passed\n");
+    assertThat(passing("cat cache/martlet-results/*/gate.failed.*")).contains("exit code 1");
+  }
+
+  @Test
+  void allGoesOnWhereItWasKilled() throws IOException {
+    checkout.write(
+        ".ci/install",
+        "#!/bin/sh\necho \"install $*\"\ncase $* in *slapd*) [ -z \"$STOP\" ] || kill -KILL 0;; esac\n");
+    passing(COMMIT);
+    assertThat(checkout.run("STOP=yes setsid -w env " + ALL).exitCode()).isNotZero();
+
+    assertThat(passing(ALL))
+        .contains("-Dsuites=identity\n", "the new seed is")
+        .doesNotContain("maven verify\n", "-Dsuites=browser");
+  }
+
+  @Test
+  void resultsHoldOnlyForTheirCommit() throws IOException {
+    passing(ALL);
+    checkout.write("common/src/test/java/Helper.java", "// changed\n");
+    Finished refused = checkout.run(ALL);
+    assertThat(refused.output()).contains("not committed").doesNotContain("have passed");
+    assertThat(refused.exitCode()).isEqualTo(2);
+
+    assertThat(passing(COMMIT + " && " + ALL)).contains("maven verify\n", "-Dsuites=browser\n");
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,11 @@ import org.martlet.e2e.machine.Machine;
 /// Three machines of an earlier release get this build one after the other, as
 /// `docs/run/upgrade.md` says, while two tenants work.
 class RollingUpgradeIT {
-  private static final Path NEW = MartletProcess.home();
+  /// The machines take turns with these. `.ci/release` names the installed files of a release.
+  private static final List<Path> NEW =
+      Stream.of(System.getProperty("upgrade.to", MartletProcess.home().toString()).split(","))
+          .map(Path::of)
+          .toList();
 
   private final List<Machine> machines = new ArrayList<>();
   private final Logins logins = new Logins();
@@ -164,7 +169,7 @@ class RollingUpgradeIT {
   private void upgrade(Machine machine, List<Load> loads) throws Exception {
     List<Machine> others = without(machine);
     loads.forEach(load -> load.use(others));
-    machine.install(NEW);
+    machine.install(newRelease(machines.indexOf(machine)));
     machine.stop();
     awaitProgress(loads);
     // Two of each body's six fragments are away.
@@ -183,10 +188,16 @@ class RollingUpgradeIT {
 
   private void checkReleases(int upgraded) throws IOException {
     for (int n = 0; n < machines.size(); n++) {
-      Path dist = n < upgraded ? NEW.resolve("launcher/target/dist") : old;
+      Path release = n < upgraded ? newRelease(n) : old;
+      Path dist =
+          release.equals(MartletProcess.home()) ? release.resolve("launcher/target/dist") : release;
       assertThat(machines.get(n).runningJar())
           .isEqualTo(dist.resolve("lib/martlet.jar").toRealPath());
     }
+  }
+
+  private static Path newRelease(int machine) {
+    return NEW.get(machine % NEW.size());
   }
 
   private void checkData(Machine proxy) throws IOException {
