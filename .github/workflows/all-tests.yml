@@ -1,4 +1,4 @@
-# Runs the gate and all suites: every night, on request, and before a release. See CONTRIBUTING.md.
+# Runs the gate and each suite in a job of its own: every night, on request, and before a release. See CONTRIBUTING.md.
 name: all tests
 
 on:
@@ -11,39 +11,27 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  gate:
+    uses: ./.github/workflows/test.yml
+
+  list:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
-    # The tests need Debian's packages, root, loop devices and namespaces. An engine's layers cannot lie on an overlay.
-    container:
-      image: debian:12
-      options: --privileged --init --volume /dev:/dev --volume /tmp
-    env:
-      # The runner's engine would publish ports outside this container. Without one, .ci/with-docker starts its own.
-      DOCKER_HOST: unix:///nonexistent
-      LANG: C.UTF-8
+    timeout-minutes: 5
+    outputs:
+      suites: ${{ steps.list.outputs.suites }}
     steps:
-      - name: Install the build tools
-        run: |
-          apt-get update -qq
-          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl default-jdk-headless git maven python3
       - uses: actions/checkout@v4
         with:
-          # The upgrade tests build earlier commits.
-          fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
-      - name: Test
-        run: |
-          cp -RH "$JAVA_HOME" /usr/lib/jvm/temurin-25
-          # Java takes the home from the user's entry, and Hadoop needs the older JDK.
-          export HOME=/root JAVA_HOME=/usr/lib/jvm/default-java
-          git config --global --add safe.directory "$PWD"
-          .ci/run --all
+      - id: list
+        run: echo "suites=$(bash -c '. .ci/suites.sh && all_suites' | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
+
+  suite:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: ${{ fromJSON(needs.list.outputs.suites) }}
+    uses: ./.github/workflows/test.yml
+    with:
+      suite: ${{ matrix.suite }}

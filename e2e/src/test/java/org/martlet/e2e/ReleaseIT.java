@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `packaging/release` and the workflow that runs it. A whole release takes minutes: `PackagesIT`
-/// and `docker/test` run the scripts that make its files.
+/// `packaging/release` and the workflows. A whole release takes minutes: the suite `release` makes
+/// one.
 class ReleaseIT {
   private static final Path HOME = MartletProcess.home();
 
@@ -25,11 +25,7 @@ class ReleaseIT {
     assumeTrue(Files.isExecutable(ACTIONLINT), "actionlint is not installed");
     MartletProcess.Finished linted =
         MartletProcess.run(
-            List.of(
-                ACTIONLINT.toString(),
-                ".github/workflows/release.yml",
-                ".github/workflows/all-tests.yml"),
-            HOME);
+            List.of("sh", "-c", "\"$0\" .github/workflows/*.yml", ACTIONLINT.toString()), HOME);
     assertThat(linted.exitCode()).as(linted.output()).isZero();
   }
 

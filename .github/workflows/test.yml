@@ -1,0 +1,61 @@
+# One job of .ci/run, for the other workflows. See CONTRIBUTING.md.
+name: test
+
+on:
+  workflow_call:
+    inputs:
+      suite:
+        description: A suite of .ci/suites; without one, the gate
+        type: string
+        default: ""
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    # The tests need Debian's packages, root, loop devices and namespaces. An engine's layers cannot lie on an overlay.
+    container:
+      image: debian:12
+      options: --privileged --init --volume /dev:/dev --volume /tmp
+    env:
+      # The runner's engine would publish ports outside this container. Without one, .ci/with-docker starts its own.
+      DOCKER_HOST: unix:///nonexistent
+      LANG: C.UTF-8
+    steps:
+      - name: Install the build tools
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl default-jdk-headless git maven python3
+      - uses: actions/checkout@v4
+        with:
+          # The upgrade tests build earlier commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Test
+        # Shorter than the job, so that the reports are uploaded.
+        timeout-minutes: 135
+        env:
+          SUITE: ${{ inputs.suite }}
+        run: |
+          cp -RH "$JAVA_HOME" /usr/lib/jvm/temurin-25
+          # Java takes the home from the user's entry, and Hadoop needs the older JDK.
+          export HOME=/root JAVA_HOME=/usr/lib/jvm/default-java
+          git config --global --add safe.directory "$PWD"
+          .ci/run ${SUITE:+"$SUITE"}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-${{ inputs.suite || 'gate' }}-${{ github.run_attempt }}
+          path: "*/target/test-reports"
+          retention-days: 14
