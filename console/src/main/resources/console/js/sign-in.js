@@ -41,11 +41,11 @@ export function SignIn({ refusal }) {
       class=${one === main ? 'main' : ''} disabled=${busy} onClick=${() => leave(one.name)}>Sign in with ${one.label}</button>`)}
       <p class="wrong" role="alert">${refused}</p></section>`}
     ${samples.length > 0 && html`<section class="samples"><h2>Try it</h2>
-      <p>This cluster has users whose keys everybody knows.</p>
+      <p>This cluster has sample users whose passwords are publicly known.</p>
       ${samples.map(one => html`<button type="button" ref=${one === main ? first : null} class=${one === main ? 'main' : ''} disabled=${busy} onClick=${() => enter(one.user, one.key)}>
         Open as ${one.user}<span>${one.about}</span></button>`)}</section>`}
     <label>User<input ref=${user} name="user" autocomplete="username" autocapitalize="off" spellcheck=${false} placeholder=${directory ? 'your name, account:user or access key' : 'name, account:user or access key'} required /></label>
-    <label>${directory ? 'Password or key' : 'Key'}<span class="with"><input ref=${key} name="key" type=${seen ? 'text' : 'password'} autocomplete="current-password" placeholder="password or secret key" required />
+    <label>Password<span class="with"><input ref=${key} name="key" type=${seen ? 'text' : 'password'} autocomplete="current-password" placeholder="password or secret key" required />
       <button type="button" class="quiet" onClick=${() => see(!seen)}>${seen ? 'Hide' : 'Show'}</button></span></label>
     <p class="wrong" role="alert">${wrong || (asked && !providers.length && refused) || null}</p>
     <button class=${main ? '' : 'main'} disabled=${busy}>${busy ? 'Signing in' : 'Sign in'}</button>

@@ -28,6 +28,9 @@ const LIMITS = {
 };
 const COLUMNS = [['Name'], ['State', ''], ['Progress'], ['Limit a second'], ['Actions', '']];
 
+/** The API calls repair "replication". @param {string} text a name, or a sentence that begins with one */
+const titleOf = text => shown(text.replace(/^replication(?= |$)/, 'repair'));
+
 /** @param {Progress} progress */
 function progressText({ unit, done, left, errors, seconds_left: seconds }) {
   /** @param {number} number */
@@ -45,7 +48,7 @@ function NewRate({ job, close }) {
   const [typed, type] = useState(/** @type {Record<string, string>} */ ({}));
   const changed = Object.entries(typed).map(([name, text]) => [name, Math.round(Number(text) * LIMITS[name][1])]);
   const send = () => steerJob('rate', { name: job.name, rate: Object.fromEntries(changed) });
-  return html`<${Change} close=${close} title=${`Rate of ${shown(job.name)}`} act="Set the rate" send=${send}>
+  return html`<${Change} close=${close} title=${`Rate of ${titleOf(job.name)}`} act="Set the rate" send=${send}>
     ${Object.entries(job.rate).map(([name, most]) => html`<${Field} label=${`${LIMITS[name][0]} a second`}
       type="number" step="any" min="1" value=${typed[name] ?? String(most ? most / LIMITS[name][1] : '')}
       set=${(/** @type {string} */ text) => type({ ...typed, [name]: text })} />`)}
@@ -58,12 +61,12 @@ function Actions({ job, reload }) {
   /** @param {() => Promise<{told?: string} | undefined>} act */
   const press = act => async () => {
     const told = await act().then(done => done?.told, messageOf);
-    if (told) note(shown(told), { seconds: 12 });
+    if (told) note(titleOf(told), { seconds: 12 });
     reload();
   };
   /** @param {string} words @param {() => Promise<any>} act */
   const button = (words, act) =>
-    html`<button type="button" aria-label=${`${words} ${shown(name)}`} onClick=${press(act)}>${words}</button>`;
+    html`<button type="button" aria-label=${`${words} ${titleOf(name)}`} onClick=${press(act)}>${words}</button>`;
   const resume = { paused: 'Resume', failed: 'Try again' }[state];
   return html`${resume ? button(resume, () => steerJob('resume', { name }))
     : controls.pause.possible && button('Pause', () => steerJob('pause', { name }))}
@@ -87,7 +90,7 @@ export function Jobs() {
   const state = usePolled(listJobs, 5);
   /** @param {Job} job */
   const row = job => [
-    html`<b>${shown(job.name)}</b>${' '}
+    html`<b>${titleOf(job.name)}</b>${' '}
       ${job.servers.length > 1 && html`<span class="soft">on ${job.servers.length} servers</span>`}
       <div class="purpose">${purposeOf(job.name)}</div>
       <div class="soft">${shown(remark(job))}</div>`,
@@ -100,7 +103,7 @@ export function Jobs() {
     ${jobs.length === 0 && html`<p class="soft">None.</p>`}
     <${Table} label=${label} columns=${COLUMNS} rows=${jobs.map(row)} /></section>`;
   return html`<div class="say"><h1>Jobs and services</h1>
-      <p>A job has an end. Services run on every server, and most share the limits of replication.</p></div>
+      <p>A job has an end. Services run on every server, and most share the rate limits of repair.</p></div>
     <${Loaded} state=${state} what="jobs and services">${(/** @type {Listing} */ { jobs, missing }) => html`
       ${missing.map(what => html`<p class="wrong">Missing: ${shown(what)}</p>`)}
       ${table('Jobs', jobs.filter(job => !isService(job) && !isFinished(job)))}

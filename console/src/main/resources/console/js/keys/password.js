@@ -35,7 +35,7 @@ export function Password({ session: { user } }) {
     if (await open(ChangePassword, { user })) note('Your password is changed.');
   };
   return html`<div class="say"><h1>Your password</h1>
-      <p>It is the log-in key of ${shown(user)}, for this console and for Swift’s API. A new one ends your other
+      <p>This is the password of ${shown(user)}, for this console and for Swift’s API. A new one ends your other
         sessions and tokens. Access keys stay. If one has your name as its id and this password as its secret,
         it gets the new one.</p></div>
     <p><button type="button" class="main" onClick=${change}>Change password</button></p>`;

@@ -108,7 +108,7 @@ export function Past({ place: asked }) {
         <${Icon} name="back" />Files</a></div>
     <${TimeForm} place=${place} restore=${restore} />
     ${known && Date.parse(to) < Date.parse(known) && html`<p class="soft">
-      Versions that were removed before ${exactly(known)} have left no trace, and are missing here.</p>`}
+      Martlet no longer knows the versions that were removed before ${exactly(known)}, so they are missing here.</p>`}
     <${PausedRules} target=${target} state=${state} />
     <${Loaded} state=${state} what="restores">${() => html`
       <${Restores} target=${target} overview=${overview} reload=${state.reload} />

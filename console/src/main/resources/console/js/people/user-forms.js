@@ -1,5 +1,5 @@
 // @ts-check
-// The dialogs that make a user, and that change a user's role, groups and log-in key.
+// The dialogs that make a user, and that change a user's role, groups and password.
 import { useState } from 'preact/hooks';
 import { Refusal, who } from '../api.js';
 import { Change, CopyField, Dialog } from '../dialogs.js';
@@ -107,20 +107,20 @@ export function RoleAndGroups({ close, all, user }) {
 /** @param {{close: Function, login: string}} props */
 export function NewKey({ close, login }) {
   const [key, set] = useState(''), isOwn = login === who()?.user;
-  return html`<${Change} title=${`New log-in key for ${shown(login)}`} act="Replace the key" close=${close}
+  return html`<${Change} title=${`New password for ${shown(login)}`} act="Replace the password" close=${close}
     send=${() => json('POST', userPath(login) + '/key', key ? { key } : {})}>
-    <p>The old key ends, and with it everything that is signed in with it. Access keys stay. If one has the
-      user’s name as its id and the old key as its secret, it gets the new one.</p>
-    ${isOwn && html`<p><b>This is you.</b> You will be signed out, so choose the key yourself, and note it first.</p>`}
-    <${Field} label=${isOwn ? 'Key' : 'Key (empty for a random one)'} required=${isOwn}
+    <p>The old password stops working, and so do its sessions and tokens. Access keys stay. If one has the
+      user’s name as its id and the old password as its secret, it gets the new one.</p>
+    ${isOwn && html`<p><b>This is you.</b> You will be signed out, so choose the password yourself and note it.</p>`}
+    <${Field} label=${isOwn ? 'Password' : 'Password (empty for a random one)'} required=${isOwn}
       value=${key} set=${set} /><//>`;
 }
 
 /** @param {{close: () => void, made: {user: string, key: string, warnings?: string[]}}} props */
 export const MadeKey = ({ close, made }) => html`
-  <${Dialog} title=${`The log-in key of ${shown(made.user)}`} close=${close} onSubmit=${close}>
-    <p><b>Nobody can see this key again.</b> Copy it now, and give it to the user.</p>
-    <${CopyField} text=${made.key} name="Log-in key" />
+  <${Dialog} title=${`The password of ${shown(made.user)}`} close=${close} onSubmit=${close}>
+    <p><b>Nobody can see this password again.</b> Copy it now, and give it to the user.</p>
+    <${CopyField} text=${made.key} name="Password" />
     <p>It is for this console and for Swift clients. S3 clients such as aws need an access key: the user can make one
       after signing in, or you on the user’s page.</p>
     <${Warnings} warnings=${made.warnings} /><div class="end"><button>Done</button></div><//>`;

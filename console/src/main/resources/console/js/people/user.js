@@ -49,7 +49,7 @@ function Facts({ all, user, reload }) {
     if (!made) return;
     if (made.key) await open(MadeKey, { made });
     else if (made.warnings) await saved(made);
-    else note('The key is replaced.');
+    else note('The password is replaced.');
     reload();
   };
   const remove = async () => {
@@ -60,7 +60,7 @@ function Facts({ all, user, reload }) {
     location.hash = linkTo('users');
   };
   const disable = async () => {
-    const text = 'The user’s log-in key, sessions, access keys, temporary keys and presigned URLs stop working at '
+    const text = 'The user’s password, sessions, access keys, temporary keys and presigned URLs stop working at '
       + 'once, until you enable the user.';
     const send = () => json('POST', userPath(login) + '/disable');
     if (!await confirmed({ title: `Disable ${shown(login)}`, text, act: 'Disable', send })) return;
@@ -68,7 +68,7 @@ function Facts({ all, user, reload }) {
     reload();
   };
   const enable = async () => {
-    const text = 'The user’s log-in key and access keys work again, and so does everything else that has not expired.';
+    const text = 'The user’s password and access keys work again, and so does everything else that has not expired.';
     const send = () => json('POST', userPath(login) + '/enable');
     if (!await confirmed({ title: `Enable ${shown(login)}`, text, act: 'Enable', send })) return;
     note(`${shown(login)} is enabled.`);
@@ -79,12 +79,12 @@ function Facts({ all, user, reload }) {
       or its sealing key is gone. Remove the user, and create it again.</p>`}
     <dl class="facts-list"><dt>Role</dt><dd>${roleOf(user.groups)}</dd>
       <dt>Groups</dt><dd>${listed(withoutRoles(memberOf(all, user)).map(group => toGroup(group, all.account)))}</dd>
-      <dt>Log-in key</dt><dd>${user.key_created
+      <dt>Password</dt><dd>${user.key_created
     ? `made ${when(new Date(user.key_created))}`
     : 'in proxy-server.toml, with the role and the groups: change them there'}</dd></dl>
     ${managesPolicies(all) && isStored(user) && html`<div class="controls">
       <button onClick=${() => edit(RoleAndGroups, { all, user }, reload)}>Change role and groups</button>
-      <button onClick=${replaceKey}>New log-in key</button>
+      <button onClick=${replaceKey}>New password</button>
       ${login !== all.me.user && html`<button onClick=${user.disabled ? enable : disable}>
         ${user.disabled ? 'Enable user' : 'Disable user'}</button>`}
       <button class="danger" onClick=${remove}>Remove user</button></div>`}`;

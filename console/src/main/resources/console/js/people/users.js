@@ -37,7 +37,7 @@ function List({ me }) {
     location.hash = linkTo('users', made.user);
   };
   return html`<${Head} title=${seesAll(me) ? 'Users' : `Users of ${shown(me.account)}`}>
-      A log-in key opens this console and Swift’s API. For S3, a user makes access keys.
+      Users sign in to this console and to Swift’s API with a password. For S3, a user makes access keys.
       ${me.role === 'reader' && ' As a read-only operator, you cannot change users.'}<//>
     <${Loaded} state=${state} what="users">${() => html`<div class="controls">${field}${me.role !== 'reader'
       && html`<button class="main" onClick=${create}><${Icon} name="plus" />New user</button>`}</div>

@@ -75,7 +75,7 @@ abstract class AdminCase {
     browser.go(url + place);
     browser.awaitSignIn();
     keyboard.fill("User", user);
-    keyboard.fill("Key", key);
+    keyboard.fill("Password", key);
     browser.keys(Keys.ENTER);
     browser.awaitText("Sign out");
     browser.keepNotes();

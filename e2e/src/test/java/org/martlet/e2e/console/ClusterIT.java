@@ -110,7 +110,9 @@ class ClusterIT extends UpCase {
     browser.press("Rate scrubbing");
     browser.type("dialog input", Keys.chord(Keys.CONTROL, "a"), "160", Keys.ENTER);
     browser.awaitText("160 MiB");
-    assertThat(browser.run(PURPOSES)).asString().contains("sweeper: Frees the fragments");
+    assertThat(browser.run(PURPOSES))
+        .asString()
+        .contains("sweeper: Frees the fragments", "repair: Repairs replicas");
     assertThat(browser.run(PURPOSES).toString().lines())
         .hasSizeGreaterThan(10)
         .allMatch(line -> line.endsWith("."), "says what it does");

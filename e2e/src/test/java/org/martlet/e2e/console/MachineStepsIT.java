@@ -222,7 +222,7 @@ class MachineStepsIT extends AdminCase {
   private void open(Machine machine) {
     browser.go(machine.console() + "#/cluster/machines/");
     keyboard.fill("User", Machine.USER);
-    keyboard.fill("Key", Machine.SECRET);
+    keyboard.fill("Password", Machine.SECRET);
     browser.keys(Keys.ENTER);
   }
 

@@ -115,8 +115,8 @@ class PeopleIT extends AdminCase {
     assertThat(api("GET", "users?of=birds:ann", "").at("/users/0/groups"))
         .hasToString("[\".admin\"]");
 
-    keyboard.press("New log-in key");
-    keyboard.press("Replace the key");
+    keyboard.press("New password");
+    keyboard.press("Replace the password");
     assertThat(status("birds:ann", copiedKey(), "/nests")).isEqualTo(204);
     keyboard.press("Remove user");
     confirm("Remove");
