@@ -47,4 +47,9 @@ record CommandGroup(String heading, List<Object> commands) {
   static String summary(CommandLine command) {
     return command.getCommandSpec().usageMessage().description()[0].split("[.:]( |$)", 2)[0];
   }
+
+  /// The description up to its first full stop.
+  static String firstSentence(CommandLine command) {
+    return command.getCommandSpec().usageMessage().description()[0].split("\\.( |$)", 2)[0];
+  }
 }

@@ -58,7 +58,7 @@ final class ManPagesCommand extends AboutCommands implements Callable<Integer> {
     Help help = new Help(spec, Help.defaultColorScheme(Ansi.OFF));
     return ".TH %s 1 \"\" \"Martlet %s\"\n.nh\n.ad l\n"
             .formatted(title(command).toUpperCase(Locale.ROOT), Version.text())
-        + section("NAME", text(title(command) + " - " + CommandGroup.summary(command)))
+        + section("NAME", text(title(command) + " - " + CommandGroup.firstSentence(command)))
         + section(
             "SYNOPSIS",
             paragraphs(
@@ -71,7 +71,7 @@ final class ManPagesCommand extends AboutCommands implements Callable<Integer> {
         + section(
             "COMMANDS",
             below(command).stream()
-                .map(one -> entry(title(one) + "(1)", CommandGroup.summary(one)))
+                .map(one -> entry(title(one) + "(1)", CommandGroup.firstSentence(one)))
                 .collect(Collectors.joining()))
         + section("NOTES", paragraphs(spec.usageMessage().footer()));
   }

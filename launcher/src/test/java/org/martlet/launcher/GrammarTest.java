@@ -247,6 +247,9 @@ class GrammarTest {
   void everyCommandHasAManPageWithItsOptions(@TempDir Path pages) {
     printed("man-pages", pages.toString());
     assertThat(pages.resolve("martlet.1")).content().contains("martlet\\-status(1)");
+    assertThat(pages.resolve("martlet-up.1"))
+        .content()
+        .containsPattern("NAME\\W+martlet.*in this process: a proxy");
     assertThat(pages.resolve("martlet-replication.1")).doesNotExist();
     assertThat(arguments())
         .allSatisfy(
