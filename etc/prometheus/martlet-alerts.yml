@@ -207,7 +207,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Replication of device {{ $labels.device }} of {{ $labels.instance }} ({{ $labels.space }}) does not complete"
+          summary: "Repair of device {{ $labels.device }} of {{ $labels.instance }} ({{ $labels.space }}) does not complete"
           description: "No pass has reached every peer for a day, so replicas that are missing elsewhere may stay missing. `martlet status` says what replication waits for."
           runbook_url: docs/run/alerts.md#martletreplicationstalled
 
@@ -219,7 +219,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Replication of device {{ $labels.device }} of {{ $labels.instance }} ({{ $labels.space }}) fails"
+          summary: "Repair of device {{ $labels.device }} of {{ $labels.instance }} ({{ $labels.space }}) fails"
           description: "Other devices have failed or not answered for an hour. `martlet status` names them and their errors."
           runbook_url: docs/run/alerts.md#martletreplicationerrors
 

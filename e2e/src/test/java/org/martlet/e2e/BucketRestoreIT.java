@@ -258,7 +258,7 @@ class BucketRestoreIT {
     bucket.swift().createContainer(bucket.name());
     assertThat(bucket.restore(1, "--to 1h --yes")).contains("never had versioning");
     bucket("mistakes");
-    assertThat(bucket.restore(0, "--to 400d")).contains("no trace");
+    assertThat(bucket.restore(0, "--to 400d")).contains("no longer knows which versions");
     assertThat(bucket.restore(2, "--to 2020-01-01T12:00")).contains("zone");
     assertThat(bucket.restore(1, "--to 2999-01-01T12:00Z")).contains("and now");
     assertThat(bucket.restore(1, "--undo")).contains("no such restore");

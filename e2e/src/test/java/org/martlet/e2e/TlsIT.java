@@ -145,7 +145,7 @@ class TlsIT {
     try (S3Client s3 = client(TestAuthority.in(work, "stranger").certificates())) {
       assertThatThrownBy(s3::listBuckets)
           .isInstanceOf(SdkClientException.class)
-          .hasMessageContaining("signed by nobody");
+          .hasMessageContaining("not signed by any CA");
     }
   }
 

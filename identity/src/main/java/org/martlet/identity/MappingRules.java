@@ -73,7 +73,7 @@ public record MappingRules(List<MappingRule> rules) {
             claim ->
                 subject.claims().containsKey(claim)
                     ? claim + " = " + subject.values(claim)
-                    : claim + " has not come" + (claim.equals("email") ? ", or is unverified" : ""))
+                    : claim + " is missing" + (claim.equals("email") ? ", or is unverified" : ""))
         .collect(Collectors.joining("; "));
   }
 }

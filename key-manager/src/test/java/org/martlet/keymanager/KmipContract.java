@@ -47,7 +47,7 @@ abstract class KmipContract extends ManagerContract<TestKmip> {
         .contains("client_certificate");
     assertThat(
             fails(Kind.UNAVAILABLE, () -> fetch(server.table().replace("ca.pem", "foreign.pem"))))
-        .contains("signed by nobody");
+        .contains("not signed by any CA");
     String byName = server.table().replace("127.0.0.1", "localhost");
     assertThat(fails(Kind.UNAVAILABLE, () -> fetch(byName))).contains("its certificate is for");
     assertThat(fetch(byName + "server_name = '127.0.0.1'")).hasSize(32);

@@ -260,7 +260,7 @@ class DisablingIT {
 
     assertThat(byKey()).containsOnly(403);
     assertThat(byToken()).isEqualTo(403);
-    assertThat(explain(ann)).contains("a group that is disabled: staff");
+    assertThat(explain(ann)).contains("comes from a disabled group: staff");
     assertThat(api(200, "GET", "/groups?account=" + account, "")).contains("[\"staff\"]");
 
     group("enable", "staff");

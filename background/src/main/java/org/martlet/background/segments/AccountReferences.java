@@ -197,7 +197,7 @@ final class AccountReferences {
       throw new ReplicaFault(
           ReplicaFault.Kind.UNAVAILABLE,
           container
-              + " receives replicas, so the account's segments stay; if it does not, remove its X-Container-Sync-Key");
+              + " is a destination of bucket replication or container sync, so no segments of the account are removed. If it no longer syncs, remove its X-Container-Sync-Key");
     }
     Set<String> records = listing.imports();
     boolean isNew = imports.addAll(records) && hasRead;

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
     name = "adopt",
     mixinStandardHelpOptions = true,
     description = {
-      "Take rings that were made with ring-builder into the cluster's record.",
+      "Store rings that were made with ring-builder in the cluster layout.",
       "No data moves, and the servers keep their files and units. Run it again after each ring"
           + " that you push by hand."
     })
@@ -64,8 +64,7 @@ public final class AdoptCommand extends LayoutCommand {
       names = "--machine",
       paramLabel = "HOST[:PORT]",
       description =
-          "Also note the new disks of this machine for martlet cluster apply. It was set up by"
-              + " hand, and runs. PORT is that of its object server; default: 6200.")
+          "Also add this machine's new disks to the layout; martlet cluster apply then moves data to them. Set the machine up by hand and start it first. PORT is that of its object server; default: 6200.")
   private @Nullable String machine;
 
   @Option(
@@ -128,7 +127,7 @@ public final class AdoptCommand extends LayoutCommand {
     List<String> pending = Pending.of(layout).lines();
     out.println(
         pending.isEmpty()
-            ? "The cluster's record has these rings, and no data has moved."
+            ? "The cluster layout has these rings, and no data has moved."
             : "Pending: " + String.join("; ", pending) + ".\nNext: martlet cluster apply");
     new LayoutCopies(cluster, client)
         .spread(layout)
@@ -203,12 +202,12 @@ public final class AdoptCommand extends LayoutCommand {
     Path file = files.resolve(name + ".builder");
     try {
       if (recorded != null && recorded.builder().relationOf(ring) == RingRelation.CURRENT) {
-        sources.put(name, "as in the record");
+        sources.put(name, "as in the cluster layout");
         return recorded.builder();
       }
       if (recorded != null && recorded.ring().version() > ring.version()) {
         throw new UserMistake(
-            "the record has a newer ring " + name + ": martlet cluster apply sends it");
+            "the cluster layout has a newer ring " + name + ": martlet cluster apply sends it");
       }
       if (Files.exists(file)) {
         RingBuilder builder = BuilderFile.read(file);

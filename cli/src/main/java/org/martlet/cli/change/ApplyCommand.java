@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
     name = "apply",
     mixinStandardHelpOptions = true,
     description = {
-      "Bring the data to the machines and disks that have joined, and away from those that leave.",
+      "Move data to the machines and disks that have joined, and off those that are leaving.",
       "It shows the plan, asks, and then makes and sends rings until all data has moved. Clients"
           + " are served meanwhile. If it is interrupted, run it again, on any machine."
     },
@@ -58,7 +58,7 @@ public final class ApplyCommand extends PortableCommand {
   @Option(
       names = "--replicas",
       paramLabel = "N",
-      description = "From now on, keep N replicas if there are as many disks; at first: 3.")
+      description = "From now on, keep N replicas if there are enough disks; initially 3.")
   private @Nullable Integer replicas;
 
   @Option(
@@ -84,7 +84,7 @@ public final class ApplyCommand extends PortableCommand {
   @Option(
       names = "--force",
       description =
-          "After remove --dead: give up last copies, and change the record without a majority.")
+          "After remove --dead: continue even if data loses its last replica, or if most replicas of the cluster layout are lost.")
   private boolean force;
 
   @Mixin private ErasureOptions erasure = new ErasureOptions();
@@ -124,7 +124,7 @@ public final class ApplyCommand extends PortableCommand {
         }
         confirm(plan.steps());
         if (!rollout.run(unchanged ? layout : store.change(wished), plan)) {
-          progress.println("Somebody has changed the cluster's record, so there is a new plan.\n");
+          progress.println("Somebody has changed the cluster layout, so there is a new plan.\n");
           continue;
         }
         if (!plan.unfit().isEmpty()) {

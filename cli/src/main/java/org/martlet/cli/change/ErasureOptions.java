@@ -33,14 +33,15 @@ final class ErasureOptions {
   @Option(
       names = "--default",
       negatable = true,
-      description = "With --erasure: whether new buckets get this policy; at first: no.")
+      description =
+          "With --erasure: whether new buckets get this policy. A new policy is not the default unless you say so.")
   private @Nullable Boolean isDefault;
 
   @Option(
       names = "--record-replicas",
       paramLabel = "N",
       description =
-          "With --erasure: keep at least N replicas of records and listings. With M+1, M failures lose nothing; with 2M+1, requests go on, too. Default: M+1, and 5 from five machines on.")
+          "With --erasure: keep at least N replicas of records and listings. With M+1 replicas, no data is lost when M disks fail. With 2M+1, all objects also stay available. Default: M+1, and 5 if there are five or more machines.")
   private @Nullable Integer recordReplicas;
 
   @Option(

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Say whether a machine may stop now, so that the others serve all requests.",
-      "They need a majority of the replicas of everything, and enough fragments of every body."
+      "The other machines need a majority of the replicas of everything, and enough fragments of every erasure-coded object."
     },
     footer = {
       "",
@@ -65,8 +65,7 @@ public final class MayStopCommand implements Callable<Integer> {
   @Option(
       names = "--reserve",
       description =
-          "If it may stop, count it as away for the next two minutes, or until it restarts. So no"
-              + " two machines get leave at once.")
+          "If it may stop, count it as down for the next two minutes, or until it restarts. This keeps two machines from getting permission to stop at the same time.")
   private boolean reserves;
 
   @Option(names = "--json", description = "Print one JSON object.")

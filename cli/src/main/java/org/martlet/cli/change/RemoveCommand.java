@@ -40,16 +40,16 @@ public final class RemoveCommand extends PortableCommand {
 
   @Option(
       names = "--dead",
-      description = "It is gone for good: its data is copied from the other replicas.")
+      description =
+          "The machine or disk is permanently lost: its data is copied from the other replicas.")
   private boolean dead;
 
-  @Option(names = "--cancel", description = "Take a removal back that has not ended.")
+  @Option(names = "--cancel", description = "Cancel a removal that has not finished.")
   private boolean cancel;
 
   @Option(
       names = "--force",
-      description =
-          "With --dead, if the cluster has lost its majority: change the record without one.")
+      description = "With --dead: change the cluster layout even if most of its replicas are lost.")
   private boolean force;
 
   @Override

@@ -55,10 +55,13 @@ public final class ConfigCommand extends CommandGroup {
     @Option(
         names = "--file",
         paramLabel = "FILE",
-        description = "Set all keys of this TOML file, which has tables as those in etc have.")
+        description =
+            "Apply all settings in this TOML file. It has the same tables as the configuration files.")
     private @Nullable Path file;
 
-    @Option(names = "--replace", description = "With --file: remove all settings that it lacks.")
+    @Option(
+        names = "--replace",
+        description = "With --file: remove all settings that are not in the file.")
     private boolean replace;
 
     @Override

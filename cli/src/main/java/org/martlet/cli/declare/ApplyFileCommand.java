@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
     name = "apply",
     mixinStandardHelpOptions = true,
     description = {
-      "Make buckets, users, policies and access keys what a file says.",
-      "The whole file is checked before anything changes. What it does not name stays as it is: no"
+      "Create and update buckets, users, policies and access keys to match a file.",
+      "The whole file is checked before anything changes. Anything that the file does not name is left unchanged: no"
           + " bucket, object, user or key is deleted. The command can be repeated."
     },
     footer = {"", ApiCommand.EXIT_CODES})

@@ -222,7 +222,7 @@ public final class SourcePlan {
     pair(source, run, names);
     if (people.isPresent()) {
       warn(
-          "its own secret stays sealed. If programs use the key "
+          "the remote's own access key is not imported. If programs use the key "
               + about.login()
               + ", add it with 'martlet keys import'");
       ImportedUsers.planAll(run, people.get(), Set.copyOf(names));

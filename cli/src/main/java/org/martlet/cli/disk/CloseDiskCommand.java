@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     name = "close",
     mixinStandardHelpOptions = true,
     description = {
-      "Let go of a disk, so that it can be unmounted.",
+      "Close all files on a disk, so that you can unmount it.",
       "It stays in the cluster, and the other replicas serve its data. The server opens it when it"
           + " has been mounted again, with martlet disk add, or at its next start."
     })
@@ -23,7 +23,9 @@ final class CloseDiskCommand extends DiskCommand {
   @Parameters(paramLabel = "DISK", description = DISK)
   private String disk = "";
 
-  @Option(names = "--force", description = "Also if requests then lack a majority of replicas.")
+  @Option(
+      names = "--force",
+      description = "Close the disk even if requests then lack a majority of replicas.")
   private boolean force;
 
   @Override

@@ -34,10 +34,12 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Show or change the SSDs for the indexes and listings of this machine.",
-      "They move when the server starts again. An SSD gets at most one replica of a listing."
+      "The indexes and listings move at the next start of the server. An SSD gets at most one replica of a listing."
     })
 final class FastDiskCommand implements Callable<Integer> {
-  @Parameters(paramLabel = "DIR", description = "Use these from now on, and no others.")
+  @Parameters(
+      paramLabel = "DIR",
+      description = "The directories of all SSDs that this machine should use from now on.")
   private List<Path> drives = List.of();
 
   @Option(names = "--none", description = "Move everything back to the disks.")
@@ -46,7 +48,7 @@ final class FastDiskCommand implements Callable<Integer> {
   @Option(
       names = "--lost",
       description = {
-        "Give up what lies on an SSD that is missing. Indexes are built again from the disks, and"
+        "Give up the data on a missing SSD. Indexes are built again from the disks, and"
             + " listings from their other replicas or from the objects."
       })
   private boolean lost;

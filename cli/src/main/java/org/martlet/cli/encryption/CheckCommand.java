@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `martlet encryption check`.
-@Command(name = "check", description = "Have a proxy unwrap every scope key, past its cache.")
+@Command(
+    name = "check",
+    description = "Test that a proxy can unwrap every scope key, without using its cache.")
 final class CheckCommand extends ScopeKeyCommand {
   @Option(names = "--json", description = "Print one JSON object, with every scope key.")
   private boolean json;

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Encrypt the objects that are already stored, in the background; or show the progress.",
-      "ETags, dates, versions, tags and locks stay. It cannot be undone: back up the master key first."
+      "ETags, dates, versions, tags and locks do not change. You cannot undo the encryption: back up the master key first."
     },
     footer = {
       "",
@@ -47,26 +47,26 @@ final class EncryptCommand extends ApiCommand {
   @Option(
       names = "--account",
       paramLabel = "ACCOUNT",
-      description = "The same for one account, such as main.")
+      description = "Start or continue the job for one account, such as main.")
   private @Nullable String account;
 
   @Option(
       names = "--bucket",
       paramLabel = GivenBucket.LABEL,
-      description = "The same for one bucket.")
+      description = "Start or continue the job for one bucket, such as main/photos.")
   private @Nullable String bucket;
 
   @Option(
       names = "--bytes-per-second",
       paramLabel = "SIZE",
-      description = "The job's budget; default: " + RATE + ".")
+      description = "The most bytes that the job handles per second; default: " + RATE + ".")
   private @Nullable String rate;
 
   @Option(
       names = "--objects-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "The same in objects; default: " + OBJECTS + ".")
+      description = "The most objects that the job handles per second; default: " + OBJECTS + ".")
   private @Nullable Long objects;
 
   @Option(names = "--stop", description = "Stop the job. It can be continued.")
@@ -135,7 +135,7 @@ final class EncryptCommand extends ApiCommand {
     if (!all && !isNamed) {
       if (rate != null || objects != null) {
         throw new UserMistake(
-            "a budget needs --all, --account or --bucket, also for a job that is running");
+            "a rate needs --all, --account or --bucket, also for a job that is running");
       }
       return OptionalLong.empty();
     }

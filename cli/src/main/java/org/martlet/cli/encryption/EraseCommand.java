@@ -23,13 +23,16 @@ import picocli.CommandLine.Parameters;
     name = "erase",
     description = {
       "Erase an account's scope keys, so that nobody can read its encrypted objects.",
-      "Without --confirm, it only tells what that would achieve."
+      "Without --confirm, the command erases nothing, and only explains what would become unreadable."
     })
 final class EraseCommand extends ScopeKeyCommand {
   @Parameters(paramLabel = "ACCOUNT", description = "Such as main.")
   private String account = "";
 
-  @Option(names = "--confirm", paramLabel = "ACCOUNT", description = "The same name once more.")
+  @Option(
+      names = "--confirm",
+      paramLabel = "ACCOUNT",
+      description = "Repeat the account's name to confirm the erasure.")
   private @Nullable String confirmed;
 
   /// The account as URLs name it.

@@ -39,11 +39,11 @@ final class KeyFileCommand implements Callable<Integer> {
       index = "0",
       paramLabel = "ACTION",
       description = {
-        "create: make the file, with the key default.",
+        "create: make the file, with one key named default.",
         "list: show versions and fingerprints.",
         "add: add a key with a new name.",
-        "rotate: add a staged version, which wraps nothing yet.",
-        "activate: let the staged version wrap."
+        "rotate: add a staged version, which proxies do not use for wrapping yet.",
+        "activate: wrap scope keys with the staged version from now on."
       })
   private Action action = Action.LIST;
 
@@ -54,7 +54,7 @@ final class KeyFileCommand implements Callable<Integer> {
       index = "2",
       arity = "0..1",
       paramLabel = "KEY",
-      description = "The key to add, rotate or activate; without it, the key default.")
+      description = "The key to add, rotate or activate; without it, the key named default.")
   private @Nullable String name;
 
   @Option(names = "--json", description = "Print one JSON object per line, one for each version.")
@@ -97,7 +97,7 @@ final class KeyFileCommand implements Callable<Integer> {
       }
       case ADD -> {
         KeyFile.add(file, key);
-        yield spread + "Only then name the key in proxy-server.toml.\n";
+        yield spread + "Use the key in the [encryption] settings only after that.\n";
       }
       case ROTATE -> {
         KeyFile.rotate(file, key);

@@ -12,20 +12,23 @@ final class LimitOptions {
   @Option(
       names = "--transfers",
       paramLabel = "N",
-      description = "Objects at once, in each proxy; at first 16.")
+      description =
+          "How many objects each proxy copies at once. Default: the last value given, or 16.")
   private Optional<Integer> transfers = Optional.empty();
 
   @Option(
       names = "--bytes-per-second",
       paramLabel = "SIZE",
-      description = "For the whole cluster, such as 64MiB; at first 0, which is no limit.")
+      description =
+          "The most bytes per second for the whole cluster, such as 64MiB; 0 for no limit. Default: the last value given, or 0.")
   private Optional<String> bytes = Optional.empty();
 
   @Option(
       names = "--objects-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "The same in objects.")
+      description =
+          "The most objects per second for the whole cluster; 0 for no limit. Default: the last value given, or 0.")
   private Optional<Long> objects = Optional.empty();
 
   Limits.LimitChange checked() {

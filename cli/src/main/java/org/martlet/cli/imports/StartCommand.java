@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     description = {
       "Let clients write to the attached buckets, and begin to copy.",
-      "Nobody may write to the source any more."
+      "Block all writes to the source first: Martlet cannot check that you have."
     },
     footer = {"", ApiCommand.EXIT_CODES})
 final class StartCommand extends ImportSubcommand {

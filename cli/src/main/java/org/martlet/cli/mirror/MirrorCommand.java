@@ -41,7 +41,7 @@ public final class MirrorCommand extends CommandGroup {
   @Command(
       name = "retry",
       mixinStandardHelpOptions = true,
-      description = {"Send now what is pending or has failed."},
+      description = {"Send the versions that are pending or have failed, without further delay."},
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Retry extends MirrorSubcommand {
     @Mixin private MirrorChoice choice = new MirrorChoice();
@@ -57,7 +57,7 @@ public final class MirrorCommand extends CommandGroup {
       name = "break",
       mixinStandardHelpOptions = true,
       description = {
-        "Stop a mirror whose destination is away for long, so that tombstones can go.",
+        "Stop a mirror whose destination is down for a long time, so that tombstones can be removed.",
         "It never resumes by itself."
       },
       footer = {"", ApiCommand.EXIT_CODES})
@@ -84,7 +84,10 @@ public final class MirrorCommand extends CommandGroup {
   @Command(
       name = "resync",
       mixinStandardHelpOptions = true,
-      description = {"Send all that the destination lacks: after a break, or if it has lost data."},
+      description = {
+        "Send every version that the destination lacks.",
+        "Use it after 'mirror break', or if the destination has lost data. It also brings back versions that were deleted at the destination."
+      },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Resync extends MirrorSubcommand {
     @Mixin private MirrorChoice choice = new MirrorChoice();
@@ -119,8 +122,8 @@ public final class MirrorCommand extends CommandGroup {
       name = "dismiss",
       mixinStandardHelpOptions = true,
       description = {
-        "At a destination: take no more copies from a source that is lost.",
-        "What has arrived stays."
+        "Stop accepting copies from a source that is lost.",
+        "Run it at the destination. Versions that have already arrived are kept."
       },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Dismiss extends MirrorSubcommand {
@@ -159,15 +162,15 @@ public final class MirrorCommand extends CommandGroup {
       name = "accept-removals",
       mixinStandardHelpOptions = true,
       description = {
-        "At a destination: let sources remove versions and weaken locks.",
-        "Whoever takes over a source can then destroy the replicas."
+        "Let sources delete versions permanently and weaken locks.",
+        "Run it at the destination. An attacker who takes over a source can then destroy the copies."
       },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class AcceptRemovals extends MirrorSubcommand {
     @Parameters(paramLabel = GivenBucket.LABEL, description = BUCKET)
     private String bucket = "";
 
-    @Option(names = "--off", description = "Refuse that again.")
+    @Option(names = "--off", description = "Refuse permanent deletions and weaker locks again.")
     private boolean off;
 
     @Override

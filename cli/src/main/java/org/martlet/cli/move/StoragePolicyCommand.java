@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Change the storage policy of a bucket in place; or show the progress.",
-      "ETags, dates, versions, tags and locks stay. Without a bucket, it lists all jobs."
+      "ETags, dates, versions, tags and locks do not change. Without a bucket, the command lists all jobs."
     },
     footer = {
       "",
@@ -45,7 +45,7 @@ public final class StoragePolicyCommand extends ApiCommand {
   @Option(
       names = "--account",
       paramLabel = "ACCOUNT",
-      description = "The bucket's; default: yours, or the only one.")
+      description = "The account of the bucket; default: your own, or the only one.")
   private @Nullable String account;
 
   @Option(names = "--bucket", paramLabel = GivenBucket.LABEL, description = "Such as main/photos.")
@@ -54,12 +54,13 @@ public final class StoragePolicyCommand extends ApiCommand {
   @Option(
       names = "--to",
       paramLabel = "POLICY",
-      description = "The new storage policy. The old one reverses a change.")
+      description = "The new storage policy. To reverse a change, name the old one.")
   private @Nullable String policy;
 
   @Option(
       names = "--continue",
-      description = "Continue the job, or start one that checks where all bodies are.")
+      description =
+          "Continue the job, or start one that checks that the data of every object is in the bucket's policy.")
   private boolean continues;
 
   @Option(names = "--stop", description = "Stop the job. New objects still get the new policy.")
@@ -68,14 +69,14 @@ public final class StoragePolicyCommand extends ApiCommand {
   @Option(
       names = "--bytes-per-second",
       paramLabel = "SIZE",
-      description = "The job's budget; at first 32MiB.")
+      description = "The most bytes that the job moves per second; initially 32MiB.")
   private @Nullable String rate;
 
   @Option(
       names = "--objects-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "The same in objects; at first 200.")
+      description = "The most objects that the job handles per second; initially 200.")
   private @Nullable Long objects;
 
   @Option(names = "--wait", description = "Show the progress until the job ends.")
@@ -157,7 +158,7 @@ public final class StoragePolicyCommand extends ApiCommand {
     }
     if (!starts) {
       if (rate != null || objects != null) {
-        throw new UserMistake("a budget needs --to or --continue, also for a job that is running");
+        throw new UserMistake("a rate needs --to or --continue, also for a job that is running");
       }
       return Optional.empty();
     }

@@ -17,8 +17,7 @@ public final class HomeOption {
       names = "--home",
       paramLabel = "DIR",
       description = {
-        "This machine's home. Default: MARTLET_HOME, else /var/lib/martlet, else the one on its"
-            + " disks."
+        "This machine's home directory. Default: MARTLET_HOME, else /var/lib/martlet, else martlet-home on its disks."
       })
   private @Nullable Path home;
 

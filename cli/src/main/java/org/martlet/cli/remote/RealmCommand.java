@@ -36,8 +36,8 @@ public final class RealmCommand extends CommandGroup {
       name = "add",
       mixinStandardHelpOptions = true,
       description = {
-        "Keep a realm, as in Swift's container-sync-realms.conf.",
-        "Each of its clusters needs the same name and key."
+        "Add a realm for container sync, like a section of Swift's container-sync-realms.conf.",
+        "Add it on each of its clusters, with the same name and key."
       },
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Add extends RemoteSubcommand {
@@ -73,7 +73,7 @@ public final class RealmCommand extends CommandGroup {
     @Option(
         names = "--current",
         paramLabel = "CLUSTER",
-        description = "The one that /info shows as this cluster.")
+        description = "The cluster of the realm that /info marks as the local one.")
     private Optional<String> current = Optional.empty();
 
     @Option(
@@ -86,7 +86,7 @@ public final class RealmCommand extends CommandGroup {
         names = "--remote-ca",
         paramLabel = "FILE",
         description =
-            "The authorities of the clusters' certificates, as PEM. Default: the public ones.")
+            "The CAs that signed the clusters' certificates, in PEM format. Default: the public CAs.")
     private Optional<String> caFile = Optional.empty();
 
     @Option(names = "--allow-http", description = "Send and receive without TLS, too.")
@@ -98,7 +98,9 @@ public final class RealmCommand extends CommandGroup {
         description = "Send larger objects as segments. Default: 5 GiB.")
     private Optional<String> maxFileSize = Optional.empty();
 
-    @Option(names = "--replace", description = "Replace a realm of this name, as for a new key.")
+    @Option(
+        names = "--replace",
+        description = "Replace the realm of this name, for example to change its key.")
     private boolean replace;
 
     @Override
@@ -172,7 +174,7 @@ public final class RealmCommand extends CommandGroup {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Forget a realm. Nothing is sent or received by it any more.",
+      description = "Remove a realm. The cluster no longer sends or receives objects through it.",
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Remove extends RemoteSubcommand {
     @Parameters(paramLabel = "NAME", description = "The realm.")

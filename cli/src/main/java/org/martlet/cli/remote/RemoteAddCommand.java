@@ -21,23 +21,29 @@ import tools.jackson.databind.JsonNode;
     name = "add",
     mixinStandardHelpOptions = true,
     description = {
-      "Try another store, and keep it under a name. Only replication writes to it.",
+      "Test the connection to another store, and save it as a remote. Imports only read from it; bucket replication writes to it.",
       "--auth, --as and --ca are about this cluster, as in other commands."
     },
     footer = {"", ApiCommand.EXIT_CODES})
 final class RemoteAddCommand extends RemoteSubcommand {
   private static final String DEFAULT_DOMAIN = "Default";
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "What other commands call it.")
+  @Parameters(
+      index = "0",
+      paramLabel = "NAME",
+      description = "The name by which other commands refer to the remote.")
   private String name = "";
 
   @Parameters(
       index = "1",
       paramLabel = "URL",
-      description = "Of the S3 API, of Swift's proxy, or of Keystone.")
+      description = "The URL of the store's S3 API, of its Swift proxy, or of Keystone.")
   private String url = "";
 
-  @Option(names = "--access-key", paramLabel = "KEY", description = "For S3.")
+  @Option(
+      names = "--access-key",
+      paramLabel = "KEY",
+      description = "The access key, for an S3 store.")
   private Optional<String> accessKey = Optional.empty();
 
   @Option(
@@ -83,7 +89,8 @@ final class RemoteAddCommand extends RemoteSubcommand {
   @Option(
       names = "--bucket",
       paramLabel = "NAME",
-      description = "For a key of S3 that may not list the buckets; can be repeated.")
+      description =
+          "A bucket of the store, if the S3 key may not list the buckets; can be repeated.")
   private List<String> buckets = new ArrayList<>();
 
   @Option(
@@ -95,7 +102,7 @@ final class RemoteAddCommand extends RemoteSubcommand {
       names = "--region",
       paramLabel = "NAME",
       description =
-          "Of S3, if the store does not tell it; or one of several in Keystone's catalog.")
+          "The S3 region, if the store does not report it; or one of several regions in Keystone's catalog.")
   private Optional<String> region = Optional.empty();
 
   @Option(
@@ -107,16 +114,19 @@ final class RemoteAddCommand extends RemoteSubcommand {
   @Option(
       names = "--remote-ca",
       paramLabel = "FILE",
-      description = "The authority of the store's certificate, as PEM. Default: the public ones.")
+      description =
+          "The CA that signed the store's certificate, in PEM format. Default: the public CAs.")
   private Optional<String> caFile = Optional.empty();
 
-  @Option(names = "--replace", description = "Replace a remote of this name, as for a new secret.")
+  @Option(
+      names = "--replace",
+      description = "Replace the remote of this name, for example to change its secret.")
   private boolean replace;
 
   @Option(
       names = "--moved",
       description =
-          "Like --replace, for the same store at a new URL. Imports and rules go on there.")
+          "Like --replace, for the same store at a new URL. Imports and replication rules continue at the new URL.")
   private boolean moved;
 
   @Option(names = "--json", description = "Print one JSON object.")

@@ -43,11 +43,11 @@ import picocli.CommandLine.Parameters;
     },
     description = {
       "Put a bucket with versioning back to an earlier time, or undo that.",
-      "It copies no bytes and removes no version. The proxies do the work, also if this command ends."
+      "A restore copies no data and removes no version. The proxies do the work, and continue even if this command ends."
     },
     footer = {
       "",
-      "Exit code: 0 done; 1 refused, or names were left; 2 the command line is wrong, or no answer."
+      "Exit code: 0 done; 1 refused, or some objects were not restored; 2 the command line is wrong, or no answer."
     })
 public final class RestoreBucketCommand extends ApiCommand {
 
@@ -55,7 +55,9 @@ public final class RestoreBucketCommand extends ApiCommand {
   private static final String PAUSED =
       "The bucket's lifecycle rules are paused, since restored objects keep their old dates.\nCheck the rules. Then save them again, or use --resume-lifecycle.";
 
-  @Parameters(paramLabel = GivenBucket.LABEL, description = "It must have versioning.")
+  @Parameters(
+      paramLabel = GivenBucket.LABEL,
+      description = "The bucket to restore. It must have versioning.")
   private String bucket = "";
 
   @Option(
@@ -68,7 +70,8 @@ public final class RestoreBucketCommand extends ApiCommand {
   @Option(
       names = "--prefix",
       paramLabel = "PREFIX",
-      description = "Only names that begin with it. Without --to: only restores of this prefix.")
+      description =
+          "Only restore objects whose names begin with this prefix. Without --to: only consider restores of this prefix.")
   private String prefix = "";
 
   @Option(
@@ -76,16 +79,16 @@ public final class RestoreBucketCommand extends ApiCommand {
       arity = "0..1",
       fallbackValue = LAST,
       paramLabel = "NUMBER",
-      description = "Take a restore back; default: the last one that is no undo.")
+      description = "Undo a restore; default: the last one that was not itself an undo.")
   private @Nullable String undo;
 
   @Option(names = "--dry-run", description = "List what would change, and change nothing.")
   private boolean dryRun;
 
-  @Option(names = "--yes", description = "Begin at once, without the plan and the question.")
+  @Option(names = "--yes", description = "Begin at once, without showing the plan or asking.")
   private boolean yes;
 
-  @Option(names = "--no-wait", description = "Return when it has begun.")
+  @Option(names = "--no-wait", description = "Return as soon as the restore has begun.")
   private boolean noWait;
 
   @Option(names = "--status", description = "Show the bucket's last restores.")
@@ -113,7 +116,7 @@ public final class RestoreBucketCommand extends ApiCommand {
   @Option(
       names = "--account",
       paramLabel = "ACCOUNT",
-      description = "The bucket's; default: yours, or the only one.")
+      description = "The account of the bucket; default: your own, or the only one.")
   private @Nullable String account;
 
   @Mixin private NamedLogin login = new NamedLogin();
@@ -159,7 +162,7 @@ public final class RestoreBucketCommand extends ApiCommand {
     if (time.isBefore(known)) {
       err()
           .println(
-              "Versions that were removed before %s have left no trace.\nTheir names get the version before, or are hidden."
+              "Martlet no longer knows which versions were removed before %s.\nFor such objects, the restore uses the preceding version or hides the object."
                   .formatted(Words.date(known)));
     }
     if (isAgreed(api, "Plan for " + RestoreLines.of(time), api.plan(time, prefix), out)) {
@@ -210,7 +213,7 @@ public final class RestoreBucketCommand extends ApiCommand {
     }
     if (!cancel && tally.left() > 0) {
       throw new Refused(
-          409, "Some names were left as they are: --report " + restore.number() + " lists them.");
+          409, "Some objects were not restored: --report " + restore.number() + " lists them.");
     }
   }
 

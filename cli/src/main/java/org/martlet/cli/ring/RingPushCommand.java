@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     name = "push",
     mixinStandardHelpOptions = true,
     description = {
-      "Send rings to all servers that appear in them or in the rings in force, to the proxies that"
+      "Send rings to all servers that appear in them or in the current rings, to the proxies that"
           + " cluster.toml names, and to those given with --server. A server accepts a ring that is"
           + " newer than its own and sealed with the cluster's secret."
     },
@@ -43,7 +43,7 @@ final class RingPushCommand extends RingServersCommand {
   @Option(
       names = "--force",
       description =
-          "Push even while data still moves to where the rings in force place it, or if held records would come back.")
+          "Push even if data from the previous change is still moving, or if the new ring could bring back objects that were deleted long ago.")
   private boolean force;
 
   @Parameters(

@@ -28,8 +28,7 @@ import picocli.CommandLine.Option;
     name = "secret",
     mixinStandardHelpOptions = true,
     description = {
-      "Show which secrets each server accepts, and which one it signs with. So you"
-          + " see whether you can take the next step of changing the secret. Name proxies with"
+      "Show which secrets each server accepts, and which one it signs with. Use it while you change the secret, to see whether you can take the next step. Name proxies with"
           + " --server, unless cluster.toml names them."
     },
     footer = {

@@ -46,7 +46,7 @@ final class SegmentLines {
     if (json) {
       line(new Found(segments, bytes));
     } else if (segments == 0) {
-      out.println("Every segment is in use, or too new to tell.");
+      out.println("No orphaned segments: every segment is in use, or is too new to be removed.");
     } else {
       out.println(Words.count(segments) + " that nothing refers to, " + Words.size(bytes));
     }
@@ -82,7 +82,7 @@ final class SegmentLines {
     if (json) {
       found();
     } else if (segments == 0) {
-      out.println("No part waits for its removal.");
+      out.println("No parts are waiting to be removed.");
     } else {
       out.println(Words.count(segments) + " parts that nothing needs, " + Words.size(bytes));
     }

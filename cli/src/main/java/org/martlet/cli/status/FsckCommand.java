@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Check that all that is listed can be read, and all that is stored is listed.",
-      "The check is a job that runs beside clients, and goes on if you end this command."
+      "Check that every listed object can be read, and that every stored object is listed.",
+      "The check is a job that runs while clients are served, and continues if you end this command."
     },
     footer = {
       "",
@@ -53,13 +53,16 @@ public final class FsckCommand extends ClusterCommand {
   @Parameters(
       paramLabel = GivenBucket.LABEL,
       arity = "0..1",
-      description = "Only this one: ACCOUNT/BUCKET, or a bucket of the account main.")
+      description = "Check only this bucket: ACCOUNT/BUCKET, or a bucket of the account main.")
   private @Nullable String bucket;
 
   @Option(names = "--bytes", description = "Also read and verify every replica and fragment.")
   private boolean bytes;
 
-  @Option(names = "--repair", description = "Add the rows that listings lack. Removes no data.")
+  @Option(
+      names = "--repair",
+      description =
+          "Correct listings that lack an object or still show a deleted one. Removes no data.")
   private boolean repair;
 
   @Option(
@@ -71,12 +74,13 @@ public final class FsckCommand extends ClusterCommand {
       names = "--give-up",
       paramLabel = "NAME",
       description = {
-        "First delete this for good: one of the cluster's own objects, or a hash, that the last"
-            + " check has found lost. Can be repeated."
+        "Before the check, permanently delete an object that the last check has found lost. NAME is one of the cluster's internal objects, or a hash. Can be repeated."
       })
   private List<String> givenUp = List.of();
 
-  @Option(names = "--last", description = "Show the last or the running check, and begin none.")
+  @Option(
+      names = "--last",
+      description = "Show the last or the running check, and do not start a new one.")
   private boolean last;
 
   @Option(names = "--json", description = "Print the report as JSON.")

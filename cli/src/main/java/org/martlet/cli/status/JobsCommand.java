@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Exit code: 0 done; 1 refused, or the list or the change lacks a server; 2 the command line is"
+      "Exit code: 0 done; 1 refused, or a server did not respond, so the list or the change is incomplete; 2 the command line is"
           + " wrong, or no server answers."
     })
 public final class JobsCommand extends ReportCommand {
@@ -45,24 +45,31 @@ public final class JobsCommand extends ReportCommand {
       description = "Default: list. resume also starts a failed job again.")
   private Verb verb = Verb.LIST;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "As in the list.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "The job or service, as the list names it.")
   private String name = "";
 
-  @Option(names = "--bytes-per-second", paramLabel = "SIZE", description = "Such as 64MiB.")
+  @Option(
+      names = "--bytes-per-second",
+      paramLabel = "SIZE",
+      description = "With rate: the most bytes per second, such as 64MiB.")
   private @Nullable String bytes;
 
   @Option(
       names = "--objects-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "For a job.")
+      description = "With rate, for a job: the most objects per second.")
   private @Nullable Long objects;
 
   @Option(
       names = "--requests-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "For repair.")
+      description = "With rate, for repair: the most requests per second.")
   private @Nullable Long requests;
 
   @Option(names = "--json", description = "Print the list as JSON (docs/run/jobs.md).")

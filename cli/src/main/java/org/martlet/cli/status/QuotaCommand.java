@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Show or set the quota of an account or a bucket.",
-      "Operators limit accounts, and owners their buckets. A limit that you do not name stays."
+      "Operators set the quotas of accounts; owners set those of their buckets. A limit that you leave out is not changed."
     },
     footer = {"", ApiCommand.EXIT_CODES})
 public final class QuotaCommand extends ApiCommand {
@@ -50,16 +50,19 @@ public final class QuotaCommand extends ApiCommand {
   @Option(
       names = "--bytes",
       paramLabel = "SIZE|none",
-      description = "The most bytes, such as 500GiB.")
+      description = "The maximum size, such as 500GiB; none removes the limit.")
   private @Nullable String bytes;
 
-  @Option(names = "--objects", paramLabel = "N|none", description = "The most objects.")
+  @Option(
+      names = "--objects",
+      paramLabel = "N|none",
+      description = "The maximum number of objects; none removes the limit.")
   private @Nullable String objects;
 
   @Option(
       names = "--policy-name",
       paramLabel = "NAME",
-      description = "The account's quota in this storage policy.")
+      description = "Use the account's quota for this storage policy.")
   private @Nullable String policy;
 
   @Option(names = "--json", description = "Print JSON.")
@@ -125,7 +128,7 @@ public final class QuotaCommand extends ApiCommand {
       throw new UserApi.Refused(
           404,
           Sheet.shown(
-              "%s is a bucket, and no account. Write: martlet quota %s"
+              "%s is a bucket, not an account. For the bucket, run: martlet quota %s"
                   .formatted(account, bucket.get())));
     }
     if (!isForbidden) {

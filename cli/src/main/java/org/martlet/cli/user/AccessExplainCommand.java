@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
     mixinStandardHelpOptions = true,
     description = {
       "Tell whether somebody may do something, and which rule decides it.",
-      "Who asks owns the bucket, and logs in with $ST_USER and $ST_KEY. Who can read the cluster's files needs no log-in."
+      "Log in as an owner of the bucket's account, with $ST_USER and $ST_KEY. If you can read the cluster's files, you need not log in."
     },
     footer = {
       "",
@@ -37,7 +37,7 @@ final class AccessExplainCommand extends UserCommand {
   @Parameters(
       paramLabel = GivenBucket.LABEL + "[/KEY]",
       description =
-          "An object, a bucket alone, or / for the list of buckets. After a leading slash comes the bucket, never the account.")
+          "An object, a bucket alone, or / for the list of buckets. If the path begins with a slash, its first part is the bucket, never the account.")
   private String path = "";
 
   @Option(
@@ -50,7 +50,7 @@ final class AccessExplainCommand extends UserCommand {
       names = "--do",
       required = true,
       paramLabel = "ACTION",
-      description = "As policies name it, e.g. s3:GetObject.")
+      description = "The action, as policies name it, e.g. s3:GetObject.")
   private String action = "";
 
   @Option(
@@ -65,13 +65,13 @@ final class AccessExplainCommand extends UserCommand {
       names = "--group",
       paramLabel = "GROUP",
       description =
-          "Suppose that the user is in this group, as by a provider's rule, or has this role of Keystone.")
+          "Assume that a provider's rule puts the user in this group, or that the user has this Keystone role.")
   private List<String> groups = new ArrayList<>();
 
   @Option(
       names = "--policy",
       paramLabel = "NAME",
-      description = "Suppose that the user has this identity policy, too.")
+      description = "Assume that the user also has this identity policy.")
   private List<String> policies = new ArrayList<>();
 
   @Option(

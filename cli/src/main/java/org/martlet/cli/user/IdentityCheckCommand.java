@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
     name = "check",
     mixinStandardHelpOptions = true,
     description = {
-      "Try the identity providers of a running proxy, and show what a user or a token would become."
+      "Test the identity providers of a running proxy, and show which account and rights a user or a token would get."
     },
     footer = {"", "martlet identity check --user ann", "", UserCommand.EXIT_CODES})
 final class IdentityCheckCommand extends LoginCommand {

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
     name = "create",
     mixinStandardHelpOptions = true,
-    description = "Make an access key. Its secret is shown this once.",
+    description = "Make an access key. Its secret is shown only once.",
     footer = {"", UserCommand.EXIT_CODES})
 final class KeysCreateCommand extends LoginCommand {
   private static final Duration MAX_LIFE = Duration.ofDays(36_500);
@@ -36,7 +36,7 @@ final class KeysCreateCommand extends LoginCommand {
       paramLabel = "[ACCOUNT:]USER",
       arity = "0..1",
       description =
-          "The user of the key; default: you. Admins can make keys for users of their account.")
+          "The user of the key; default: you. Owners can create keys for the users of their account.")
   private @Nullable String user;
 
   @Option(names = "--description", paramLabel = "TEXT", description = "What the key is for.")
@@ -46,7 +46,7 @@ final class KeysCreateCommand extends LoginCommand {
       names = "--expires",
       paramLabel = "TIME",
       description =
-          "When the key ends, such as 2030-01-31, or after how long, such as 90d; default: never.")
+          "When the key expires, such as 2030-01-31, or after how long, such as 90d; default: never.")
   private @Nullable String expires;
 
   @Option(names = "--read-only", description = "The key can only read, whatever its user may do.")
@@ -55,7 +55,7 @@ final class KeysCreateCommand extends LoginCommand {
   @Option(
       names = "--admin",
       description =
-          "The key may administer as far as its user may: with mc admin, aws iam or the admin API. It cannot be limited, or expire.")
+          "The key has its user's rights to administer with mc admin, aws iam or the admin API. It cannot be limited, or expire.")
   private boolean admin;
 
   @Option(

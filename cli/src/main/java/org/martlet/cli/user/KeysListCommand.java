@@ -24,8 +24,8 @@ final class KeysListCommand extends LoginCommand {
       paramLabel = "WHOSE",
       arity = "0..1",
       description =
-          "[ACCOUNT:]USER, or ACCOUNT for the keys of all its users if you are its admin; default:"
-              + " your own keys, or all without a log-in.")
+          "[ACCOUNT:]USER, or ACCOUNT for the keys of all its users if you are an owner; default:"
+              + " your own keys, or all keys if you have not logged in.")
   private @Nullable String whose;
 
   @Option(names = "--json", description = "Print one JSON object per line, one for each key.")

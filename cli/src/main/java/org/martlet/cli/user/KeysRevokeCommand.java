@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "revoke",
     mixinStandardHelpOptions = true,
-    description = "Revoke access keys for good: within seconds, no proxy accepts them any more.",
+    description = "Revoke access keys permanently. Within seconds, no proxy accepts them any more.",
     footer = {"", UserCommand.EXIT_CODES})
 final class KeysRevokeCommand extends LoginCommand {
   @Parameters(
@@ -22,7 +22,8 @@ final class KeysRevokeCommand extends LoginCommand {
 
   @Option(
       names = "--force",
-      description = "Also the key of MARTLET_ACCESS_KEY, or one whose secret is a password, too.")
+      description =
+          "Revoke a key even if it is the one in MARTLET_ACCESS_KEY, or if its secret is also a password.")
   private boolean force;
 
   @Override

@@ -11,8 +11,7 @@ public final class NamedLogin extends OperatorLogin {
       names = "--as",
       paramLabel = "[ACCOUNT:]USER",
       description =
-          "Who logs in; default: $ST_USER. The password comes from $ST_KEY, or you type it. Who can read"
-              + " the cluster's files needs no log-in, and is an operator.")
+          "The user to log in as; default: $ST_USER. The password comes from $ST_KEY, or you type it. If you can read the cluster's files, you act as an operator without logging in.")
   private @Nullable String user;
 
   /// For commands that rather ask the servers themselves: the cluster's file, or empty if they are

@@ -10,8 +10,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Create, list, change, disable and remove users while the cluster runs.",
-      "Run them on a machine of the cluster as root, or log in as an operator, a member of"
-          + " .reseller_admin. Users of proxy-server.toml stay in that file: these commands neither"
+      "Run these commands as root on a machine of the cluster, or log in as an operator or as an owner of the account. Users of proxy-server.toml stay in that file: these commands neither"
           + " show nor change them."
     },
     subcommands = {

@@ -28,20 +28,22 @@ import tools.jackson.databind.JsonNode;
 final class UsersCreateCommand extends LoginCommand {
   @Parameters(
       paramLabel = "[ACCOUNT:]USER",
-      description = "The name for logging in. A new account needs to be named.")
+      description =
+          "The name for logging in. For the first user of a new account, include ACCOUNT.")
   private String name = "";
 
   @Option(
       names = "--group",
       paramLabel = "NAME",
       description =
-          ".admin owns the account, .reseller_admin all accounts; .reseller_reader reads all. Other"
+          "Members of .admin own the account, members of .reseller_admin own all accounts, and members of .reseller_reader can read all accounts. Other"
               + " names are for ACLs. Can be repeated.")
   private List<String> groups = new ArrayList<>();
 
   @Option(
       names = "--keep-access-keys",
-      description = "If there was a user of this name before, the user's access keys work again.")
+      description =
+          "Let the new user inherit the access keys and the grants of an earlier user with this name. For operators.")
   private boolean keepAccessKeys;
 
   @Option(names = "--owner", description = "The user owns the account: the group .admin.")
@@ -54,7 +56,8 @@ final class UsersCreateCommand extends LoginCommand {
 
   @Option(
       names = "--s3-key",
-      description = "Also make an access key, and print the variables of S3 clients for eval.")
+      description =
+          "Also make an access key, and print it as environment variables for S3 clients, ready for eval.")
   private boolean s3Key;
 
   @Option(names = "--disabled", description = "The user is refused until you enable it.")

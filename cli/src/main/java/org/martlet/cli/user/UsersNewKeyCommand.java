@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
     mixinStandardHelpOptions = true,
     description = {
       "Give a user another password.",
-      "Within seconds, the old password, its tokens and its sessions end. Access keys stay,",
-      "but one with the user's name whose secret is the old password gets the new one."
+      "Within seconds, the old password, its tokens and its sessions stop working.",
+      "Access keys keep working. If a key has the user's name as its id and the old password as its secret, the new password becomes its secret."
     },
     footer = {"", UserCommand.EXIT_CODES})
 sealed class UsersNewKeyCommand extends LoginCommand {

@@ -14,14 +14,16 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Remove users with all their access keys.",
-      "Within seconds, no proxy accepts them any more. What they have stored stays."
+      "Within seconds, no proxy accepts them any more. The objects that they have stored are kept."
     },
     footer = {"", UserCommand.EXIT_CODES})
 final class UsersRemoveCommand extends LoginCommand {
   @Parameters(paramLabel = "[ACCOUNT:]USER", arity = "1..*", description = "The users.")
   private List<String> users = new ArrayList<>();
 
-  @Option(names = "--force", description = "Also a user who has the key of MARTLET_ACCESS_KEY.")
+  @Option(
+      names = "--force",
+      description = "Remove a user even if the key in MARTLET_ACCESS_KEY belongs to that user.")
   private boolean force;
 
   @Override

@@ -149,7 +149,8 @@ public final class Trust extends X509ExtendedTrustManager {
     return problem.getClass() == CertificateException.class
         ? "its certificate is for %s, not for the name or address that was asked for"
             .formatted(listed(shown))
-        : "its certificate is signed by nobody in %s (%s)".formatted(file, problem.getMessage());
+        : "its certificate is not signed by any CA in %s (%s)"
+            .formatted(file, problem.getMessage());
   }
 
   private static String listed(X509Certificate shown) {

@@ -91,7 +91,7 @@ final class OwnRows {
     if (!isWhole) {
       LOG.warn(
           "device {}: its listings may lack their last rows, and its objects cannot be read for"
-              + " them; it has no vote on containers until replication has compared them",
+              + " them; its listings do not count towards a quorum until repair has compared them",
           name);
     }
     try {

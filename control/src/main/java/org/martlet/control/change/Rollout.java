@@ -105,7 +105,8 @@ public final class Rollout {
         .filter(ring -> layout.ring(ring).isEmpty())
         .forEach(
             ring ->
-                obstacles.add("the record lacks the ring " + ring + ": run martlet cluster adopt"));
+                obstacles.add(
+                    "the cluster layout lacks the ring " + ring + ": run martlet cluster adopt"));
     look.silent().forEach((server, why) -> obstacles.add(silence(layout, server, why)));
     obstacles.addAll(disks.offline());
     if (!layout.policies().stream().allMatch(AddedPolicy::open)) {
@@ -156,7 +157,7 @@ public final class Rollout {
       report.announce(
           from,
           done ? Progress.State.DONE : Progress.State.STOPPED,
-          done ? List.of() : List.of("the cluster's record has changes that were not in the plan"));
+          done ? List.of() : List.of("the cluster layout has changes that were not in the plan"));
       return done;
     } catch (UserMistake e) {
       // An interrupted thread could send nothing.
@@ -283,8 +284,8 @@ public final class Rollout {
     if (!look.foreign().isEmpty() && store.read().revision() == layout.revision()) {
       throw new UserMistake(
           look.foreign().getFirst()
-              + ", which is not from the cluster's record. If it was made with ring-builder:"
-              + " martlet cluster adopt takes it into the record");
+              + ", which is not from the cluster layout. If it was made with ring-builder:"
+              + " martlet cluster adopt stores it in the layout");
     }
   }
 

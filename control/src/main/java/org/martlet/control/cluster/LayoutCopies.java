@@ -183,7 +183,7 @@ public final class LayoutCopies {
     try {
       return Stream.of(new SealedLayout(reply.headers(), reply.body()).open(cluster.ringSeal()));
     } catch (IllegalArgumentException e) {
-      LOG.warn("ignored another machine's copy of the cluster's record: {}", e.getMessage());
+      LOG.warn("ignored another machine's copy of the cluster layout: {}", e.getMessage());
       return Stream.empty();
     }
   }

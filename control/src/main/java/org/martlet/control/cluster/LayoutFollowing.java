@@ -55,7 +55,7 @@ public final class LayoutFollowing implements AutoCloseable {
       complaint = "";
     } catch (IOException e) {
       if (!e.toString().equals(complaint)) {
-        LOG.warn("cannot keep the cluster's record and its rings: {}", e.toString());
+        LOG.warn("cannot keep the cluster layout and its rings: {}", e.toString());
       }
       complaint = e.toString();
     } catch (RuntimeException | Error e) {

@@ -145,12 +145,13 @@ public final class LayoutPage implements AutoCloseable {
       return Refused.of(fault).response();
     } catch (Failure failure) {
       return failure.kind() == Failure.Kind.FULL
-          ? Response.text(FULL, "the disks that store the record are full")
-          : Response.text(503, "too few of the disks that store the record can vote");
+          ? Response.text(FULL, "the disks that store the cluster layout are full")
+          : Response.text(
+              503, "too few of the disks that store the cluster layout count towards a quorum");
     } catch (IllegalArgumentException e) {
-      return Response.text(422, "the record cannot be read: " + e.getMessage());
+      return Response.text(422, "the cluster layout cannot be read: " + e.getMessage());
     } catch (IOException e) {
-      return Response.text(500, "the record cannot be written: " + e.getMessage());
+      return Response.text(500, "the cluster layout cannot be written: " + e.getMessage());
     }
   }
 
@@ -177,7 +178,8 @@ public final class LayoutPage implements AutoCloseable {
         .layoutCopy()
         .reload()
         .filter(copy -> copy.revision() == revision)
-        .orElseThrow(() -> new Refused(412, "this machine has another revision of the record"));
+        .orElseThrow(
+            () -> new Refused(412, "this machine has another revision of the cluster layout"));
   }
 
   private static long number(String query, String key) {

@@ -76,7 +76,7 @@ public final class LayoutRescue {
             .toList();
     if (!silent.isEmpty()) {
       throw new UserMistake(
-          "the cluster's record is out of reach, and there is no answer from %s. %s"
+          "the cluster layout is unavailable, and there is no answer from %s. %s"
               .formatted(String.join(", ", silent), advice));
     }
     Layout next = after.withRevision(before.revision() + 1);

@@ -128,7 +128,7 @@ public final class LayoutStore {
     int bytes = LayoutFormat.write(next).length;
     if (bytes > LayoutFormat.MAX_BYTES) {
       throw new UserMistake(
-          "the cluster's record would have %s, and machines read at most %s: choose fewer replicas or policies"
+          "the cluster layout would have %s, and machines read at most %s: choose fewer replicas or policies"
               .formatted(Words.size(bytes), Words.size(LayoutFormat.MAX_BYTES)));
     }
     if (!forced) {
@@ -151,7 +151,7 @@ public final class LayoutStore {
           ? Optional.empty()
           : Optional.of(new SealedLayout(reply.headers(), reply.body()).open(cluster.ringSeal()));
     } catch (IllegalArgumentException e) {
-      throw new UserMistake("the cluster's record cannot be read: " + e.getMessage(), e);
+      throw new UserMistake("the cluster layout cannot be read: " + e.getMessage(), e);
     }
   }
 
@@ -171,7 +171,7 @@ public final class LayoutStore {
       }
       if (reply.status() == LayoutPage.FULL) {
         throw new UserMistake(
-            "the cluster's record cannot be changed: its disks are full, even their reserve. Remove"
+            "the cluster layout cannot be changed: its disks are full, even their reserve. Remove"
                 + " files that are not Martlet's from the disks that martlet status names, or make"
                 + " their file systems larger. Then run this command again");
       }
@@ -222,7 +222,7 @@ public final class LayoutStore {
       } catch (Unavailable e) {
         if (e.cause == Cause.SILENCE || System.nanoTime() - deadline > 0) {
           throw new UserMistake(
-              "the cluster's record is out of reach: "
+              "the cluster layout is unavailable: "
                   + e.getMessage()
                   + "\nStart the machines that are down; martlet cluster restore brings one back from"
                   + " its disks. If most are gone for good, with their disks: martlet cluster"

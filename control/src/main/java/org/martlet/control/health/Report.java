@@ -195,7 +195,9 @@ public record Report(Map<Page, Said> pages) {
           case Quorum.Of.Records records -> told.get().votesIn(records.policy());
           case Quorum.Of.Fragments fragments -> true;
         };
-    return votes ? Optional.empty() : Optional.of("has no vote until it is filled");
+    return votes
+        ? Optional.empty()
+        : Optional.of("does not count towards a quorum until repair has filled it");
   }
 
   /// Whether a device has got its fragments, also those of uploads that it has missed.

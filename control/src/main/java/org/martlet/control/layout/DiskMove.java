@@ -25,7 +25,8 @@ public record DiskMove(Endpoint from, String name, Endpoint to, String newName) 
   public Layout applyTo(Layout layout) {
     Member target = layout.named(to.toString());
     if (isDue(layout) == target.disk(newName).isPresent()) {
-      throw new IllegalArgumentException("the record has changed meanwhile: run this again");
+      throw new IllegalArgumentException(
+          "the cluster layout has changed meanwhile: run this again");
     }
     if (!isDue(layout)) {
       return layout;

@@ -37,7 +37,7 @@ public final class LayoutFile {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      throw new IOException(path() + " is not a cluster's record: " + e.getMessage(), e);
+      throw new IOException(path() + " is not a cluster layout: " + e.getMessage(), e);
     }
   }
 

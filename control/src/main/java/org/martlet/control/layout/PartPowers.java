@@ -60,7 +60,7 @@ public final class PartPowers {
     }
     if (bytes(layout, ring -> Math.max(power, ring.ring().partPower())) > LayoutFormat.MAX_BYTES) {
       throw new IllegalArgumentException(
-          "with the part power %d, the %d rings would not fit into the cluster's record: choose a smaller one"
+          "with the part power %d, the %d rings would not fit into the cluster layout: choose a smaller one"
               .formatted(power, layout.rings().size()));
     }
     return wanting(layout, ring -> power);

@@ -48,7 +48,7 @@ public final class OldHome {
     }
     if (isOlder || revision.isEmpty()) {
       LOG.warn(
-          "{} is older than its disks: it gets revision {} of the cluster's record from {}",
+          "{} is older than its disks: it gets revision {} of the cluster layout from {}",
           home.root(),
           newest.layout().revision(),
           newest.disk().path());

@@ -26,7 +26,7 @@ final class RecordedRings {
   private static final Logger LOG = LoggerFactory.getLogger(RecordedRings.class);
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String FOREIGN =
-      "the ring in force is not that of the cluster's record: martlet cluster adopt takes it in";
+      "the ring in force is not the one in the cluster layout: martlet cluster adopt stores it there";
 
   private final Cluster cluster;
   private final InstantSource clock;

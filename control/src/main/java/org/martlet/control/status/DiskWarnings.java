@@ -204,7 +204,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
         clues
             .remedies()
             .initialize(named(disk))
-            .after("if the disk is only not mounted, mount it. If it is a new one, ");
+            .after("if the disk is not mounted, mount it. If it is a new disk, ");
     if (directory(disk).isEmpty()) {
       return critical(
           Problem.DISK_EMPTY,
@@ -503,7 +503,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
           Problem.NO_VOTE,
           wouldAStopFailRequests() ? Level.WARNING : Level.NOTE,
           Findings.some(names),
-          "being filled, with no vote yet: a disk counts towards majorities once it has all its data",
+          "being filled, with no vote yet: a disk counts towards a quorum only when repair has given it all its data",
           Remedy.of("wait; stop no machine until this message is gone"));
     }
   }

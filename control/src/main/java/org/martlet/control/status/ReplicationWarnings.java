@@ -171,7 +171,7 @@ final class ReplicationWarnings {
                 Problem.PEER_MISSED,
                 trouble.level(),
                 server,
-                "the last pass of %s could not replicate with it: %s"
+                "the last repair pass of %s could not sync with it: %s"
                     .formatted(some(trouble.nodes()), trouble.fault()),
                 "nothing to do once it answers: the next pass continues by itself"));
   }

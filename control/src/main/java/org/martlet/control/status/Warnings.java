@@ -75,11 +75,11 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
           Problem.OBJECTS_LOST,
           Level.CRITICAL,
           "objects",
-          "these are damaged, and clients get 503 for them: "
+          "these objects have no sound replica within reach, and clients get 503 for them: "
               + String.join(", ", Iterables.limit(lost, NAMED_LOSSES))
               + (lost.size() > NAMED_LOSSES ? ", and more" : ""),
           Remedy.of(
-              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. martlet fsck finds lost names, and its --give-up deletes what no client can"));
+              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. martlet fsck lists the lost objects, and martlet fsck --give-up NAME deletes those that no client can delete"));
     }
     clues
         .damage()

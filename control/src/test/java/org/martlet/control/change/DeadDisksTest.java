@@ -178,7 +178,7 @@ class DeadDisksTest {
   void notWithoutTheStoredRecord() throws Exception {
     start(FOUR, "m1/d1");
     machines.hasMajority = false;
-    assertLeftToAnOperator("out of reach");
+    assertLeftToAnOperator("the cluster layout is unavailable");
   }
 
   @Test

@@ -64,7 +64,7 @@ class StopCheckTest {
     mayStop("m2");
     machines.offline.clear();
     machines.voteless.add("m3/d2");
-    mustWait("m1", "disk d2 of m3 has no vote until it is filled");
+    mustWait("m1", "disk d2 of m3 does not count towards a quorum until repair has filled it");
     mayStop("m3");
   }
 

@@ -67,7 +67,7 @@ class DiskRemediesIT extends RemedyCase {
     disk.image().unmount();
     machine.start();
 
-    site.await(DISK_EMPTY).says("if the disk is only not mounted, mount it");
+    site.await(DISK_EMPTY).says("if the disk is not mounted, mount it");
     disk.image().mount();
   }
 
@@ -78,7 +78,7 @@ class DiskRemediesIT extends RemedyCase {
     machine.close(disk);
     disk.mountEmpty();
 
-    site.await(DISK_EMPTY).says("If it is a new one").runCommand();
+    site.await(DISK_EMPTY).says("If it is a new disk").runCommand();
     site.await(NO_VOTE).says("wait");
     site.await(REPLICATION_PAUSED).runCommand();
 

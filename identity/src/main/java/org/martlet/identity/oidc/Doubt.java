@@ -43,7 +43,7 @@ public record Doubt(String key, String text) {
     boolean isProved = narrowing.removeAll(Claims.EMAIL_PROOFS) && narrowing.contains("email");
     if (narrowing.isEmpty()) {
       return Optional.of(
-          "lets in everybody who gets a token from the issuer, guests too: name your users, or match iss to say that you mean all");
+          "lets in everybody who gets a token from the issuer, guests too: match a claim that only your users have, or match iss if you really want to admit everybody");
     }
     narrowing.removeAll(Set.of("iss", "aud", "azp", "tid"));
     if (isProved || narrowing.isEmpty() || !EDITABLE.containsAll(narrowing)) {

@@ -120,7 +120,7 @@ public record OidcConfig(
     for (int i = 0; i < rules.rules().size(); i++) {
       if (!shared.namesOwner(rules.rules().get(i))) {
         throw new IllegalArgumentException(
-            "rule[%d] would let in strangers, since anybody gets tokens from %s: add a claim that names the owner, such as %s. See docs/run/openid-connect.md"
+            "rule[%d] would let in strangers, since anybody gets tokens from %s: add a claim that names the owner, such as %s. See docs/run/openid-connect.md#shared-issuers"
                 .formatted(i + 1, issuer, shared.example()));
       }
     }

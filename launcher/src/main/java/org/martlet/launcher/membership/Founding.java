@@ -138,7 +138,7 @@ final class Founding {
     Invitation invitation =
         Invitation.of(home, InstantSource.system().instant().plus(Invitation.USUAL));
     member.say(invitation.heading() + "\n\n  " + invitation.command() + "\n");
-    member.say("Then, on any of them: martlet cluster apply");
+    member.say("When all machines have joined, run this on any of them: martlet cluster apply");
   }
 
   private void operator() {
@@ -152,7 +152,7 @@ final class Founding {
             api.createUser(OPERATOR, List.of(".admin", ".reseller_admin"), Optional.empty());
         member.say(
             """
-            The operator, for the console. The password is shown only now:
+            Sign in to the console as this operator. Save the password, which is shown only once:
 
               user        %s
               key         %s

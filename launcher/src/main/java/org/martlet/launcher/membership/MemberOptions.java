@@ -16,7 +16,8 @@ final class MemberOptions {
   @Option(
       names = "--zone",
       paramLabel = "NAME",
-      description = "What fails together, such as a rack. Default: each machine is a zone.")
+      description =
+          "The machine's zone: a group of machines that can fail together, such as a rack. Default: each machine is a zone.")
   private @Nullable String zone;
 
   @Option(
@@ -37,7 +38,8 @@ final class MemberOptions {
 
   @Option(
       names = "--serve",
-      description = "Go on as the server, for containers. What is set up already stays as it is.")
+      description =
+          "Keep running as the server, for containers. Anything that is already set up is left unchanged.")
   private boolean serve;
 
   @Mixin private FastOption fast = new FastOption();

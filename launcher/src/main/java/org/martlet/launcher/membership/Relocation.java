@@ -115,7 +115,7 @@ record Relocation(Home home, Readdressing moves, boolean force) {
     }
     if (after.member(moves.after(own())).isEmpty()) {
       throw new UserMistake(
-          "the cluster's record has no machine at %s: see martlet cluster show on another machine"
+          "the cluster layout has no machine at %s: see martlet cluster show on another machine"
               .formatted(moves.after(own())));
     }
     if (isOwn()) {

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     description = {
       "Bring this machine back from its data disks and a backup of the secrets.",
-      "Run it on each machine, in any order. Addresses, disks and rings are those that the disks"
-          + " know, however old the backup is. Where systemd runs, this starts martlet.service."
+      "Run it on each machine, in any order. The addresses, disks and rings are read from the data disks, so the backup may be old. Where systemd runs, this starts martlet.service."
     })
 public final class RestoreCommand extends MemberCommand {
   @Parameters(

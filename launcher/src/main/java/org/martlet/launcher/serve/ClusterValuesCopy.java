@@ -90,7 +90,7 @@ final class ClusterValuesCopy {
     Optional<String> refusal = take(layout.get().settings(), keys);
     if (refusal.isPresent() && !Files.exists(file())) {
       throw new UserMistake(
-          "this machine cannot run with the cluster's settings:\n%s\nGive it what they need, or set these keys in the files in %s.\nTo start without them, create the empty file %s"
+          "this machine cannot run with the cluster's settings:\n%s\nProvide what these settings need, such as a file that they name, or override them in the files in %s.\nTo start without them, create the empty file %s"
               .formatted(refusal.get(), home.etc(), file()));
     }
   }

@@ -120,7 +120,7 @@ final class RecordKeeper implements AutoCloseable {
       String why = Failures.inWords(e);
       if ("".equals(complaints.putIfAbsent(disk.name(), ""))) {
         complaints.put(disk.name(), why);
-        LOG.warn("the cluster's record on {} is not up to date: {}", disk.path(), why);
+        LOG.warn("the cluster layout on {} is not up to date: {}", disk.path(), why);
       }
     }
   }

@@ -81,7 +81,8 @@ final class ServeBanner {
 
   static String firstKey(FirstUser user, KeyPair key, String url) {
     return """
-    The first key is shown only now. In the console, sign in as %s with its secret.
+    Save this access key, which is shown only once.
+    Sign in to the console as %s, with the secret key as the password.
 
       export AWS_ACCESS_KEY_ID=%s
       export AWS_SECRET_ACCESS_KEY=%s

@@ -40,7 +40,7 @@ final class Banner {
       user      test:tester
       key       testing
       S3        %1$s, with user and key as access key and secret key
-      for mc    access key test:tester2, secret key testing2: the same account, and mc wants 8 letters
+      for mc    access key test:tester2, secret key testing2: the same account; mc needs 8 characters
       log       %5$s%14$s%7$s
 
     Lines to paste:

@@ -52,7 +52,7 @@ public final class UpCommand implements Callable<Integer> {
       defaultValue = "127.0.0.1",
       description = {
         "The address for clients; default: ${DEFAULT-VALUE}, this machine only.",
-        "Any other one is refused while users have the sample keys: see martlet serve."
+        "Other addresses are refused while users have the sample passwords. To serve other computers, use martlet serve."
       })
   private String address = "127.0.0.1";
 
@@ -75,7 +75,7 @@ public final class UpCommand implements Callable<Integer> {
       converter = SchemeOption.class,
       description = {
         "Erasure coding in a new cluster, such as 4+2: K data and M parity fragments.",
-        "It gets at least K+M devices, and a replicated policy beside this one."
+        "The cluster gets at least K+M devices, and also a replicated storage policy."
       })
   private @Nullable Scheme erasure;
 

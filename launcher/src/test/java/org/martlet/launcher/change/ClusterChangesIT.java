@@ -268,7 +268,7 @@ class ClusterChangesIT {
                   .execute("push", "--cluster", cluster, file.ringPath().toString()))
           .isZero();
     }
-    assertThat(first.run(new ApplyCommand(), "--yes")).contains("martlet cluster adopt takes it");
+    assertThat(first.run(new ApplyCommand(), "--yes")).contains("martlet cluster adopt stores it");
     assertThat(first.run(new AdoptCommand(), "--builders", builders.toString()))
         .contains("object.builder", "no data has moved");
 

@@ -134,7 +134,7 @@ class MirroredBucketsIT extends MirrorCase {
         SegmentScan.of(devices, ObjectPath.container("AUTH_test", "segments"), 1, runtime.clock())
             .orElseThrow();
     assertThatThrownBy(() -> scan.find(Instant.MAX, found -> {}))
-        .hasMessageContaining("receives replicas");
+        .hasMessageContaining("is a destination of bucket replication");
   }
 
   @Test
@@ -179,7 +179,7 @@ class MirroredBucketsIT extends MirrorCase {
                     .layers()
                     .locks()
                     .hold(caller(), in(target, "plain"), Optional.empty(), true))
-        .hasMessageContaining("its home, " + source.container());
+        .hasMessageContaining("its home bucket, " + source.container());
     service.mirrors().breakOff(caller(), target, back);
     send("PUT", target + "/o", BODY, "If-None-Match", "*");
   }

@@ -40,7 +40,7 @@ class SyncKeySegmentsIT extends CopyCase {
                 List.of(),
                 Optional.empty()),
             false);
-    assertThatThrownBy(this::unreferenced).hasMessageContaining("receives replicas");
+    assertThatThrownBy(this::unreferenced).hasMessageContaining("or container sync");
   }
 
   private List<Object> unreferenced() throws Exception {

@@ -102,7 +102,7 @@ public final class BucketMirrors {
       if (younger.isPresent()) {
         throw new Failure(
             Failure.Kind.DENIED,
-            "The bucket is replicated both ways. Send conditional writes and changes of locks to its home, %s. To decide them here, remove the replication there, or here if the home is lost."
+            "The bucket is replicated both ways. Send conditional writes and changes of locks to its home bucket, %s. To accept them here, remove the home bucket's replication rules, or this bucket's rules if the home bucket is lost."
                 .formatted(younger.get().target()));
       }
     }

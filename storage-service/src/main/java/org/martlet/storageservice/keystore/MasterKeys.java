@@ -111,7 +111,7 @@ record MasterKeys(SmallObjects objects, Managers managers, ProxyRoster roster) {
         throw KeyProblem.refused(
             "a rewrap has moved the scope keys away from the master key "
                 + master
-                + ": give this proxy the new [encryption], or run 'martlet encryption rewrap' to return");
+                + ": give this proxy the new [encryption] settings, or run 'martlet encryption rewrap' to go back to this master key");
       }
       managers.unwrap(payer, known.get().wrapped);
     }

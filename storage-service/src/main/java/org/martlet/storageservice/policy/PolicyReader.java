@@ -97,7 +97,7 @@ public final class PolicyReader {
               .filter(named -> named.need() == Action.Need.OWNER_ALONE)
               .isPresent()) {
         throw new IllegalArgumentException(
-            action + " cannot be allowed: only the account's owners do that.");
+            action + " cannot be allowed: only the account's owners may do this.");
       }
     }
     return actions;

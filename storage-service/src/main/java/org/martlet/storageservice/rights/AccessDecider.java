@@ -130,7 +130,7 @@ public final class AccessDecider implements Authorizer {
     }
     Optional<String> lack = Widening.lack(effect, request, attached, limit);
     if (lack.isPresent()) {
-      return new Verdict(Rule.WOULD_WIDEN, ", and so takes " + lack.get());
+      return new Verdict(Rule.WOULD_WIDEN, ", so it also needs " + lack.get());
     }
     if (effect.changesBucketTags()
         && Widening.isPossibleByTags(rules, attached, limit)

@@ -17,16 +17,16 @@ public record Verdict(Rule rule, String statement) {
     POLICIES_UNUSABLE(false, ""),
     LIMIT_DENIES(false, "policy of the key, statement "),
     BEYOND_LIMIT(false, "the policy of the key does not allow it"),
-    WOULD_WIDEN(false, "it could pass on rights that a policy withholds from the sender"),
+    WOULD_WIDEN(false, "it could pass on rights that a policy denies to the sender"),
     TAGS_GIVE_RIGHTS(
         false,
         "a policy compares bucket tags, so changing them takes the right to set the bucket policy"),
-    GROUP_DISABLED(false, "it takes a group that is disabled: "),
+    GROUP_DISABLED(false, "the right comes from a disabled group: "),
     READ_ONLY(false, "the key is read-only"),
     OUT_OF_SCOPE(false, "the TempURL key does not reach so far"),
     RESTRICTED(false, "public access block: RestrictPublicBuckets"),
     ACL_IGNORED(false, "public access block: IgnorePublicAcls"),
-    OWNERS_ONLY(false, "only the account's owners do that"),
+    OWNERS_ONLY(false, "only the account's owners may do this"),
     NOTHING(false, "nothing allows it");
 
     private final boolean allows;

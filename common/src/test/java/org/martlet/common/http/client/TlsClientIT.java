@@ -107,7 +107,7 @@ class TlsClientIT {
   void aServerOfSomebodyElseIsNot() throws Exception {
     TlsFiles files = TestAuthority.in(directory, "stranger").issue("server", "127.0.0.1");
     assertThat(ask(files, ClientTls.of(authority.trusted())))
-        .contains("cannot connect to 127.0.0.1:", "signed by nobody in", "authority.pem");
+        .contains("cannot connect to 127.0.0.1:", "not signed by any CA in", "authority.pem");
   }
 
   @Test
@@ -200,7 +200,7 @@ class TlsClientIT {
     TestAuthority next = TestAuthority.in(directory, "next");
     TlsFiles files = next.issue("server", "127.0.0.1");
     ClientTls client = ClientTls.of(authority.trusted());
-    assertThat(ask(files, client)).contains("signed by nobody");
+    assertThat(ask(files, client)).contains("not signed by any CA");
     Files.writeString(
         authority.certificates(),
         Files.readString(authority.certificates()) + Files.readString(next.certificates()));

@@ -248,9 +248,9 @@ public final class UserAdministration {
     } else if (keys.hasAny(login)) {
       throw new ApiException(
           409,
-          "There are access keys of an earlier user "
+          "An earlier user named "
               + login
-              + ": revoke them, or say that they are to work again (keep_access_keys).");
+              + " still has access keys. Revoke them, or give them to the new user with --keep-access-keys (keep_access_keys in the API).");
     }
   }
 
@@ -270,7 +270,7 @@ public final class UserAdministration {
       throw new ApiException(
           409,
           login
-              + " has access keys, which would get the rights of the new groups, whoever holds them: revoke them, or say that they are to work on (keep_access_keys).");
+              + " has access keys, and whoever holds them would get the rights of the new groups. Revoke the keys, or confirm with --keep-access-keys (keep_access_keys in the API).");
     }
     return users.changeGroups(
         login,
@@ -283,7 +283,7 @@ public final class UserAdministration {
                 409,
                 "An owner of the account has set the password of "
                     + login
-                    + ", and would get the rights of the new groups: give the user a new key first, or say that it is to work on (keep_access_keys).");
+                    + ", and could use it to get the rights of the new groups. Reset the password first, or confirm with --keep-access-keys (keep_access_keys in the API).");
           }
           return groups;
         });

@@ -310,7 +310,10 @@ class UserRequestsTest {
         "/api/v1/password",
         "{\"old\": \"password\", \"new\": \"another one\"}");
     String operator = "{\"groups\": [\".reseller_admin\"]}";
-    refused(409, "new key first", () -> one.ask("PUT", USERS + "/test:ann/groups", operator));
+    refused(
+        409,
+        "Reset the password first",
+        () -> one.ask("PUT", USERS + "/test:ann/groups", operator));
     one.ask("POST", USERS + "/test:ann/key", "");
     assertThat(one.ask("PUT", USERS + "/test:ann/groups", operator).status()).isEqualTo(200);
   }
