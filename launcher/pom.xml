@@ -170,7 +170,7 @@
               <exportAntProperties>true</exportAntProperties>
               <target>
                 <exec executable="git" dir="${project.basedir}/.." outputproperty="git.commit.id" errorproperty="git.error"
-                      failifexecutionfails="false">
+                      resultproperty="git.status" failifexecutionfails="false">
                   <!-- Not a repository in which these sources were unpacked. -->
                   <env key="GIT_DIR" value=".git"/>
                   <arg line="rev-parse HEAD"/>
