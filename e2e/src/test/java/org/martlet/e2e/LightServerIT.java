@@ -60,6 +60,16 @@ class LightServerIT {
     }
   }
 
+  @Test
+  void theTrainingKnowsTheClassesOfTls() throws IOException {
+    Path command = work.resolve("command.log");
+    try (Machine machine = machine("127.82.0.3", MartletProcess.QUICK_START)) {
+      machine.init();
+      machine.paste("MARTLET_JVM_OPTS=-Xlog:class+load:file=" + command + " martlet users list");
+      assertThat(fromOutsideTheCache(command)).isLessThan(450);
+    }
+  }
+
   private static long fromOutsideTheCache(Path log) throws IOException {
     long count =
         Files.readAllLines(log).stream().filter(line -> !line.contains("shared objects")).count();

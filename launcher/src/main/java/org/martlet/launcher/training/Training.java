@@ -1,5 +1,6 @@
 package org.martlet.launcher.training;
 
+import com.google.common.base.Stopwatch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.net.BindException;
@@ -7,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,9 +24,9 @@ import org.martlet.launcher.serve.MachineServer;
 import org.martlet.launcher.serve.MinioServerCommand;
 import picocli.CommandLine;
 
-/// Does in one process what users do first: it starts `up` and `server`, sends them requests, and
-/// runs the usual commands. It uses only a scratch directory, and free ports of the loopback
-/// interface.
+/// Does in one process what users do first: it starts `up` and `server` and sends them requests,
+/// founds a cluster with TLS, and runs the usual commands. It uses only a scratch directory, and
+/// free ports of the loopback interface.
 ///
 /// - Source: `docs/adr/0081-light-at-the-start-and-at-rest.md`.
 public final class Training {
@@ -51,11 +53,16 @@ public final class Training {
     this.commands = commands;
   }
 
-  /// Leaves a server running, which ends with the process.
+  /// Leaves two servers running, which end with the process.
   public void run(Path scratch) throws IOException, InterruptedException {
     if (commands.execute("up", "--data=" + scratch.resolve("up"), "--port=0", "--train") != 0) {
       throw new IllegalStateException("martlet up has failed");
     }
+    serveAlone(scratch);
+    serveWithTls(scratch);
+  }
+
+  private void serveAlone(Path scratch) throws IOException, InterruptedException {
     Path disk = Files.createDirectories(scratch.resolve("disk"));
     String home = "--home=" + HomeCopies.on(disk).root();
     String secret = NewSecret.random();
@@ -79,6 +86,36 @@ public final class Training {
       load.awaitServer(serving::isAlive);
       load.run();
     }
+    runCommands(home);
+  }
+
+  private void serveWithTls(Path scratch) throws IOException, InterruptedException {
+    String home = "--home=" + scratch.resolve("member");
+    int port = freePorts();
+    String[] init = {
+      "cluster",
+      "init",
+      "--serve",
+      "--address=" + HOST,
+      "--listen=" + HOST,
+      "--port=" + port,
+      "--console-port=" + (port + 1),
+      "--storage-port=" + (port + 2),
+      home,
+      Files.createDirectories(scratch.resolve("member-disk")).toString()
+    };
+    Thread serving = Thread.ofPlatform().name("member").start(() -> commands.execute(init));
+    Stopwatch waiting = Stopwatch.createStarted();
+    while (commands.execute("users", "list", home) != 0) {
+      if (!serving.isAlive() || waiting.elapsed().toMinutes() >= 10) {
+        throw new IllegalStateException("the cluster's first machine does not start");
+      }
+      Thread.sleep(Duration.ofMillis(500));
+    }
+    runCommands(home);
+  }
+
+  private void runCommands(String home) {
     for (String command : COMMANDS) {
       // One that warns, as of a full disk, has taught the JVM as much.
       commands.execute(
