@@ -169,11 +169,13 @@
             <configuration>
               <exportAntProperties>true</exportAntProperties>
               <target>
-                <exec executable="git" dir="${project.basedir}/.." outputproperty="git.commit.id" errorproperty="git.error"
-                      resultproperty="git.status" failifexecutionfails="false">
+                <exec executable="sh" dir="${project.basedir}/.." outputproperty="git.commit.id" errorproperty="git.error"
+                      failifexecutionfails="false">
                   <!-- Not a repository in which these sources were unpacked. -->
                   <env key="GIT_DIR" value=".git"/>
-                  <arg line="rev-parse HEAD"/>
+                  <arg value="-c"/>
+                  <!-- Ant would print a failure as an error. -->
+                  <arg value="git rev-parse HEAD || true"/>
                 </exec>
               </target>
             </configuration>
