@@ -153,10 +153,31 @@ class EventsIT {
       // After a crash an event may come again that was taken just before it.
       found.remove(FIRST);
       assertThat(found).containsExactlyElementsOf(missed);
+      aCopyOntoItselfIsAnEventWithTheSizeOfItsBody(cluster);
       encryptedObjectsHaveTrueEtagsThatNoDeviceSees(cluster);
     } finally {
       receiver.stop(0);
     }
+  }
+
+  /// The devices get no body for it.
+  private void aCopyOntoItselfIsAnEventWithTheSizeOfItsBody(UpMachine cluster) throws Exception {
+    try (S3Client s3 = client(cluster)) {
+      put(s3, "in/large", "x".repeat(1_000_000));
+      s3.copyObject(
+          copy ->
+              copy.sourceBucket("photos")
+                  .sourceKey("in/large")
+                  .destinationBucket("photos")
+                  .destinationKey("in/large")
+                  .metadataDirective("REPLACE")
+                  .contentType("a/new"));
+    }
+    String event;
+    do {
+      event = next();
+    } while (!event.startsWith("ObjectCreated:Copy"));
+    assertThat(event).isEqualTo("ObjectCreated:Copy in/large 1000000");
   }
 
   private void encryptedObjectsHaveTrueEtagsThatNoDeviceSees(UpMachine cluster) throws Exception {
