@@ -2,6 +2,7 @@ package org.martlet.control.machine;
 
 import com.sun.security.auth.module.UnixSystem;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,13 +77,27 @@ public final class Disks {
   /// @return the machine with it; not saved
   public static Machine add(Home home, Machine machine, Path directory, int format)
       throws IOException {
-    Path path = Files.createDirectories(absolute(directory));
+    Path path = create(absolute(directory));
     UUID device = make(home, machine, path, format);
     String name = known(machine, path, device).map(MachineDisk::name).orElse(machine.nameFor(path));
     return machine.with(new MachineDisk(name, path, device));
   }
 
-  /// The same for a directory that exists, without a name.
+  private static Path create(Path directory) throws IOException {
+    try {
+      return Files.createDirectories(directory);
+    } catch (FileSystemException e) {
+      if (Files.exists(directory)) {
+        throw e;
+      }
+      throw new UserMistake(
+          "there is no directory %s, and it cannot be created (%s): mount the disk there, or leave it out"
+              .formatted(directory, Failures.reason(e)),
+          e);
+    }
+  }
+
+  /// The same as [#add] for a directory that exists, without a name.
   ///
   /// @return the device's identity
   public static UUID make(Home home, Machine machine, Path path, int format) throws IOException {
