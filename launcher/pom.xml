@@ -180,6 +180,24 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- Packages and images take all of this folder. -->
+            <id>remove-former-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <pathconvert property="jars" refid="maven.runtime.classpath" pathsep=",">
+                  <flattenmapper/>
+                </pathconvert>
+                <delete>
+                  <fileset dir="${dist}/lib" includes="*.jar" excludes="martlet.jar,${jars}" erroronmissingdir="false"/>
+                </delete>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
