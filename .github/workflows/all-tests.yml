@@ -14,6 +14,16 @@ jobs:
   gate:
     uses: ./.github/workflows/test.yml
 
+  # The suites make their images of what Maven has built. This one is built as the README says.
+  image-from-sources:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: docker build -t martlet -f docker/Dockerfile . && packaging/try-image martlet
+
   list:
     runs-on: ubuntu-24.04
     timeout-minutes: 5

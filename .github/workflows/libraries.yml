@@ -28,7 +28,8 @@ jobs:
       # Advisories know the console's libraries by their names in npm, not by those of their jars.
       - name: Resolve the console's libraries
         run: |
-          jq '{dependencies: .devDependencies | {preact, htm}}' console/package.json >target/notices/package.json
+          jq '{dependencies: [.components[] | select(.group // "" | test("webjars|mvnpm")) | {(.name): .version}] | add}' \
+            target/notices/martlet.cdx.json >target/notices/package.json
           npm install --prefix target/notices --package-lock-only --ignore-scripts
       - uses: google/osv-scanner-action/osv-scanner-action@v2.3.8
         with:

@@ -19,7 +19,7 @@ jobs:
     # The tests need Debian's packages, root, loop devices and namespaces. An engine's layers cannot lie on an overlay.
     container:
       image: debian:12
-      options: --privileged --init --volume /dev:/dev --volume /tmp
+      options: --privileged --cgroupns=host --init --volume /dev:/dev --volume /tmp
     env:
       # The runner's engine would publish ports outside this container. Without one, .ci/with-docker starts its own.
       DOCKER_HOST: unix:///nonexistent
