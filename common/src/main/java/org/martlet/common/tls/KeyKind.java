@@ -24,9 +24,14 @@ public record KeyKind(String name) {
         });
   }
 
-  /// Says that TLS cannot be served with it.
+  /// Whether it is Ed25519 or Ed448.
+  public boolean isEdwards() {
+    return name.startsWith("Ed");
+  }
+
+  /// Says that TLS is not served with it.
   public String unusable() {
-    return "no client can connect with a key of the kind " + name + REMEDY;
+    return "few clients or none can connect with a key of the kind " + name + REMEDY;
   }
 
   /// Says that some clients do not know it.

@@ -41,7 +41,8 @@ record ServedCertificate(TlsFiles files, ServerIdentity identity, SslContext con
       throw new TlsProblem(
           files.certificate(), identity.keyKind().unusable() + " (" + e.getMessage() + ")", e);
     }
-    Reach reach = TlsTrial.of(context);
+    // The library can sign with Ed25519, but browsers and the cluster would be locked out.
+    Reach reach = identity.keyKind().isEdwards() ? Reach.NOBODY : TlsTrial.of(context);
     boolean refusedByChecks = reach == Reach.ALL && !identity.isForServers();
     return new ServedCertificate(files, identity, context, refusedByChecks ? Reach.SOME : reach);
   }

@@ -46,14 +46,14 @@ class ServerTlsTest {
     OddCertificates.write(files, algorithm, bits);
     assertThatThrownBy(() -> ServerTls.open(config, InstantSource.system()))
         .isInstanceOf(TlsProblem.class)
-        .hasMessageContainingAll("server.pem: no client can connect", algorithm, "P-256");
+        .hasMessageContainingAll("server.pem: few clients or none can connect", algorithm, "P-256");
   }
 
   @Test
   void aServerThatServesPlainHttpTooStartsWithAWarning() throws Exception {
     OddCertificates.write(files, "Ed25519", 255);
     assertThat(ServerTls.tryOut(config.besidePlainPort(), Instant.now()).orElseThrow())
-        .contains("no client can connect", "Ed25519");
+        .contains("few clients or none can connect", "Ed25519");
   }
 
   @Test
