@@ -694,7 +694,7 @@ class IdentityPoliciesIT {
     S3Asker key = boss.limitedTo("Allow PutLifecycleConfiguration box", "Allow DeleteObject box/*");
 
     assertThat(expect(403, key.ask("PUT", "/box?lifecycle", LIFECYCLE)).body())
-        .contains("takes s3:DeleteObjectVersion for all objects of the bucket");
+        .contains("also needs s3:DeleteObjectVersion for all objects of the bucket");
   }
 
   private List<String> warnings(User by, String query, Map<String, Object> fields)

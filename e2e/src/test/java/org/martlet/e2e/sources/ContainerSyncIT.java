@@ -56,7 +56,8 @@ class ContainerSyncIT {
   }
 
   /// The source's devices get no body for it.
-  private static void aCopyOntoItselfArrivesWithItsBody(Tenant from, SwiftClient destination) {
+  private static void aCopyOntoItselfArrivesWithItsBody(Tenant from, SwiftClient destination)
+      throws IOException {
     byte[] body = new byte[1_000_000];
     new Random(1).nextBytes(body);
     try (S3Client s3 = from.s3()) {
