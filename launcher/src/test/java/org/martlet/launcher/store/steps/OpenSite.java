@@ -39,9 +39,14 @@ public final class OpenSite {
 
   /// The same for a request that must succeed.
   public Answer must(Call call) {
-    Answer answer = stage.requests.insist(site, call);
-    Violation.unless(answer.isSuccess(), "the request succeeds", call, answer);
-    return answer;
+    try {
+      Answer answer = stage.requests.insist(site, call);
+      Violation.unless(answer.isSuccess(), "the request succeeds", call, answer);
+      return answer;
+    } catch (Violation e) {
+      e.addSuppressed(new AssertionError("the servers have logged:\n" + stage.world.log.last()));
+      throw e;
+    }
   }
 
   /// @param headers go with every request
