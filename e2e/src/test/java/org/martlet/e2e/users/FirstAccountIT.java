@@ -102,7 +102,7 @@ class FirstAccountIT {
     assertThat(martlet(0, explain)).startsWith("allowed");
 
     martlet(0, "groups disable staff");
-    assertThat(martlet(0, explain)).startsWith("denied").contains("disabled: staff");
+    assertThat(martlet(0, explain)).startsWith("denied").contains("disabled group: staff");
     assertThat(martlet(0, "groups list")).containsPattern("staff +disabled +main:carol");
     assertThat(martlet(0, "groups enable stuff")).contains("warning: stuff");
 
