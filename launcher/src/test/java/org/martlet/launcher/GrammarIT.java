@@ -124,7 +124,9 @@ class GrammarIT {
       api.ask("PUT", "/v1/AUTH_shop/new/a", "one");
     }
     assertThat(run(0, "restore shop/new --dry-run --to 1w").err).contains("hides every object");
-    assertThat(run(0, "restore shop/photos --dry-run --to 1w").err).doesNotContain("hides");
+    assertThat(run(0, "restore shop/photos --dry-run --to 1w").err)
+        .contains("no change")
+        .doesNotContain("warning", "hides every object");
   }
 
   @Test
