@@ -23,8 +23,9 @@ import org.martlet.storageservice.mirror.VersionState;
 /// Carries out the [Plan] for one admitted offer, and sees to it that the name shows nothing that
 /// the source has deleted. It reads a few records, however many versions the name has.
 final class Reception {
-  /// Tombstones are kept for a day longer than a mirror needs them.
-  private static final Duration SLOWEST = Duration.ofDays(1).minus(Admission.SKEW);
+  /// Tombstones are kept for a day longer than a mirror needs them. An hour of that is a margin for
+  /// clocks: this site may be behind the source by as much as a signature allows.
+  private static final Duration SLOWEST = Duration.ofHours(23);
 
   /// Lifecycle rules count in days, so a date within this time does not hasten them much.
   private static final Duration RECENT = Duration.ofHours(6);
@@ -313,7 +314,8 @@ final class Reception {
   private void mustBeFresh() {
     if (offer.lookedAt().toInstant().plus(SLOWEST).isBefore(clock.instant())) {
       throw new Failure(
-          Failure.Kind.RIVAL, "The copy has taken a day, or the clock of the source is behind.");
+          Failure.Kind.RIVAL,
+          "The copy has taken over 23 hours, or the clock of the source is behind.");
     }
   }
 

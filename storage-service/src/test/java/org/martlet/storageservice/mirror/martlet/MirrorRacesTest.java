@@ -68,6 +68,38 @@ class MirrorRacesTest {
     assertThat(target.name.records).isEmpty();
   }
 
+  /// The signatures of requests let the clocks of two sites be 15 minutes apart.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 6, 15, 59})
+  void aSlowCopyDoesNotOutlastTheHoldOfADestinationThatIsBehind(int minutes) throws Exception {
+    var behind = new MemorySite('c', InstantSource.offset(clock, Duration.ofMinutes(-minutes)));
+    source.mirrorTo(behind, Option.EXISTING);
+    VersionId version = source.put();
+    behind.put(version, version.moment());
+    behind.remove(version);
+    clock.advance(Duration.ofDays(20));
+    source.walk();
+    clock.advance(Duration.ofDays(1));
+    behind.reclaim(source.mirror.completeUntil());
+    assertThat(behind.name.records).isEmpty();
+
+    behind.receive(source, source.asked.getFirst());
+
+    assertThat(behind.name.records).isEmpty();
+  }
+
+  @Test
+  void aCopyMayTakeAlmost23Hours() throws Exception {
+    VersionId version = source.put();
+    source.line =
+        (ask, body) -> {
+          clock.advance(Duration.ofHours(23).minusMinutes(1));
+          return target.receive(source, ask);
+        };
+    source.send(version);
+    assertThat(target.name.versions()).containsExactly(version);
+  }
+
   @Test
   void aMarkerGoesOnlyAfterTheRemovedVersionsBehindIt() throws Exception {
     VersionId stays = source.put();
