@@ -75,7 +75,9 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
   /// Versions that have come again after their removal here.
   final Set<VersionId> resurrected = new HashSet<>();
 
-  final Set<VersionId> removed = new HashSet<>();
+  /// The clock of each removal, also after its tombstone is gone.
+  final Map<VersionId, Timestamp> removed = new HashMap<>();
+
   final InstantSource clock;
   int reads;
   int writes;
@@ -184,8 +186,8 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
     if (old == null || LATER.compare(rank(held), rank(old)) > 0) {
       records.put(held.id, held);
       if (!held.exists()) {
-        removed.add(held.id);
-      } else if (removed.contains(held.id)) {
+        removed.put(held.id, held.clock);
+      } else if (removed.containsKey(held.id)) {
         resurrected.add(held.id);
       }
       changed(Optional.of(held.id), held.clock);

@@ -53,6 +53,10 @@ final class MemorySite {
   Mirror mirror;
   Channel line;
   Timestamp life = Timestamp.ZERO;
+
+  /// When a client of this site has last made a version current.
+  Timestamp restoredAt = Timestamp.ZERO;
+
   boolean isChoiceRefused;
   boolean consents;
   boolean locks;
@@ -157,6 +161,11 @@ final class MemorySite {
 
   void remove(VersionId version) {
     name.merge(new MemoryName.Held(version, VersionState.Kind.REMOVED, name.next(false)));
+  }
+
+  void restore(VersionId version) {
+    restoredAt = name.next(false);
+    name.makeCurrent(version, restoredAt);
   }
 
   void post(VersionId version, String... fields) {

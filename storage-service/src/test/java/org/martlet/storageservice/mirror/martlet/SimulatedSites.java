@@ -20,6 +20,7 @@ import org.martlet.common.runtime.ManualClock;
 import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.mirror.Compared;
+import org.martlet.storageservice.mirror.VersionState;
 
 /// One history of two sites: clients and lifecycle rules at both, skewed clocks, lost queues,
 /// outages beyond the reclaim age, and messages that are lost, late or repeated. Others act between
@@ -178,7 +179,7 @@ final class SimulatedSites {
     } else if (kind == 1 && isFree) {
       site.post(version, "X-Object-Meta-N", "" + random.nextInt(9));
     } else if (kind == 2) {
-      site.name.makeCurrent(version, site.name.next(false));
+      site.restore(version);
     } else if (kind == 3 && decides) {
       site.set(version, Register.LEGAL_HOLD, any(List.of("ON", "")));
     } else if (kind == 4 && decides) {
@@ -234,18 +235,20 @@ final class SimulatedSites {
     check(to.name.resurrected.isEmpty(), "a removed version is back");
     check(
         kept.stream()
-            .allMatch(version -> there.contains(version) || to.name.removed.contains(version)),
+            .allMatch(version -> there.contains(version) || to.name.removed.containsKey(version)),
         "a version is missing");
     // A lock or a hidden version can keep a record for longer than its tombstone lasts.
     check(
         !removals
-            || there.stream().filter(from.name.removed::contains).allMatch(from.refused::contains),
+            || there.stream()
+                .filter(from.name.removed::containsKey)
+                .allMatch(from.refused::contains),
         "a removal has not arrived");
     for (VersionId version : from.name.versions()) {
       // Only a site that gets the removal of a marker needs its substitute.
       boolean isDue = removals || written.contains(version);
       check(
-          !isDue || there.contains(version) || to.name.removed.contains(version),
+          !isDue || there.contains(version) || to.name.removed.containsKey(version),
           "a record is missing");
       check(refused.contains(version) || !from.owes(version), "a version stays pending");
       if (there.contains(version) && from.name.head(version).isLive()) {
@@ -258,7 +261,8 @@ final class SimulatedSites {
         there.containsAll(from.name.versions())
             && !from.name.versions().isEmpty()
             && written.containsAll(there)
-            && !to.isChoiceRefused;
+            && !to.isChoiceRefused
+            && !isRestoredSinceRemoval(from, to);
     if (there.equals(from.name.versions()) || canFollow) {
       check(from.name.shown().equals(to.name.shown()), "another version is current");
       check(from.compare(Optional.empty()).equals(Compared.EQUAL), "verify finds another one");
@@ -268,6 +272,15 @@ final class SimulatedSites {
               || !from.compare(current).equals(Compared.EQUAL),
           "verify misses another current version");
     }
+  }
+
+  /// A restore by a client of the destination outranks an earlier removal at the source.
+  private static boolean isRestoredSinceRemoval(MemorySite from, MemorySite to) {
+    ObjectHead current = to.name.current();
+    Timestamp removal = from.name.removed.get(current.version());
+    return removal != null
+        && current.madeCurrent().equals(to.restoredAt)
+        && to.restoredAt.isAfter(Timestamp.max(removal, VersionState.placeOf(current)));
   }
 
   private void checkVersion(MemorySite from, VersionId version, ObjectHead there, boolean isRefused)

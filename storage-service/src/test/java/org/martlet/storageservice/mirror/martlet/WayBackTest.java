@@ -101,6 +101,28 @@ class WayBackTest {
   }
 
   @Test
+  void aRestoreOfWhatTheOtherSiteHasRemovedStaysAndIsNamedByBoth() throws Exception {
+    second.mirrorTo(first, Option.EXISTING, Option.MARKERS);
+    VersionId older = first.put();
+    first.walk();
+    clock.advance(Duration.ofMinutes(1));
+    VersionId removed = second.put();
+    second.walk();
+    clock.advance(Duration.ofMinutes(1));
+    first.remove(removed);
+    clock.advance(Duration.ofMinutes(1));
+    second.restore(removed);
+
+    first.walk();
+    second.walk();
+
+    assertThat(first.name.shown()).contains(older);
+    assertThat(second.name.shown()).contains(removed);
+    assertThat(first.compare(Optional.empty()).kind()).isEqualTo(Compared.Kind.CHANGED_THERE);
+    assertThat(second.compare(Optional.empty()).kind()).isEqualTo(Compared.Kind.MISSING);
+  }
+
+  @Test
   void anUncoveredVersionThatTheDestinationHasRemovedIsListedUntilAResync() throws Exception {
     VersionId version = first.put();
     VersionId marker = first.delete();
