@@ -273,7 +273,7 @@ class ArchivesTest {
     Random random = new Random(Long.getLong("fuzz.seed", 1));
     byte[] good = bytes(name);
     int read = 0;
-    for (int i = 0; i < 600; i++) {
+    for (int i = 0; i < 1000; i++) {
       byte[] bytes = good.clone();
       if (i % 5 == 0) {
         bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
