@@ -86,6 +86,13 @@ class RunIT {
   }
 
   @Test
+  void newSeedsDoNotRepeatTheSearchForPlantedFaults() throws IOException {
+    checkout.write("launcher/src/test/java/PlantedFaultsIT.java", "Seeds.from(1, 9, 9)");
+    checkout.write("launcher/src/test/java/WholeStoreIT.java", "Seeds.from(1, 9, 9)");
+    assertThat(passing(".ci/run new-seeds")).contains(" -Dit.test=WholeStoreIT.java ");
+  }
+
+  @Test
   void allGoesOnAfterAFailureAndThenRepeatsOnlyWhatHasNotPassed() {
     Finished first = checkout.run("BROKEN=.ci/shellcheck " + ALL);
     assertThat(first.output()).containsPattern("FAILED +gate ").endsWith("3 of 4 have passed\n");
