@@ -1,6 +1,7 @@
 package org.martlet.storageservice.mirror.martlet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.InstantSource;
@@ -97,6 +98,24 @@ class MirrorRacesTest {
           return target.receive(source, ask);
         };
     source.send(version);
+    assertThat(target.name.versions()).containsExactly(version);
+  }
+
+  @Test
+  void aCopyThatTakesLongerStaysOwedAndIsSentAgain() throws Exception {
+    VersionId version = source.put();
+    Channel quick = source.line;
+    source.line =
+        (ask, body) -> {
+          clock.advance(Duration.ofHours(23).plusMinutes(1));
+          return quick.exchange(ask, body);
+        };
+    assertThatThrownBy(() -> source.send(version)).hasMessageContaining("over 23 hours");
+    assertThat(target.name.records).isEmpty();
+    assertThat(source.owes(version)).isTrue();
+
+    source.line = quick;
+    source.walk();
     assertThat(target.name.versions()).containsExactly(version);
   }
 
