@@ -98,12 +98,10 @@ public record DevicesReport(List<Device> devices) {
       AuditReport audit) {}
 
   /// @param losses how many loss records the device has; absent means none
-  /// @param recorded how many of the quarantined records have left one; absent means none
   public record Repairs(
       long waiting,
       long dropped,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long losses,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long recorded) {}
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long losses) {}
 
   /// What a device has of one policy.
   ///

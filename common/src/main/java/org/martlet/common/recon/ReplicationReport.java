@@ -202,7 +202,14 @@ public record ReplicationReport(
   /// @param done how many were finished since the start
   /// @param dropped how many did not fit into the queue; a pass finds the same records
   /// @param lost damaged records of which no primary had a good copy
-  public record RepairStatus(String device, int queued, long done, long dropped, long lost) {}
+  /// @param recorded how many of those have left a record in their place; absent means none
+  public record RepairStatus(
+      String device,
+      int queued,
+      long done,
+      long dropped,
+      long lost,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long recorded) {}
 
   public record Service(
       String service,

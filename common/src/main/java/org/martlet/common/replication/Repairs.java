@@ -1,7 +1,9 @@
 package org.martlet.common.replication;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.RecordName;
 
 /// The answer to `GET repairs`: what a device knows to need a repair, oldest first.
@@ -22,7 +24,13 @@ public record Repairs(List<Repair> repairs, long dropped) {
   }
 
   /// @param id grows from repair to repair
-  public record Repair(long id, int policy, @JsonProperty("hash") RecordName name, Reason reason) {}
+  /// @param recorded whether a damaged copy has left a record in its place, such as a [Loss]
+  public record Repair(
+      long id,
+      int policy,
+      @JsonProperty("hash") RecordName name,
+      Reason reason,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty boolean recorded) {}
 
   public Repairs {
     repairs = List.copyOf(repairs);

@@ -4,7 +4,6 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.martlet.common.json.Lenient;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.recon.LossReport;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.operator.Sheet;
@@ -26,13 +26,13 @@ import org.martlet.control.status.StorageNodes.Question;
 /// @param lost the names of versions that a majority of their primaries has lost; not of all, if a
 ///     device has more than [LossReport#MAX_VERSIONS]
 /// @param unrepaired by `address device`, how many other loss records it has
-/// @param explained the devices, in the same form, on which all damage has left such records
+/// @param unrecorded by device, how many records it has lost without one since its server's start
 public record Damage(
     List<String> lost,
     Map<String, Long> unrepaired,
-    Set<String> explained,
+    Map<String, Long> unrecorded,
     boolean hasClosedBuckets) {
-  public static final Damage NONE = new Damage(List.of(), Map.of(), Set.of(), false);
+  public static final Damage NONE = new Damage(List.of(), Map.of(), Map.of(), false);
 
   private record Key(int policy, String hash, String id) {}
 
@@ -41,7 +41,6 @@ public record Damage(
   static Damage of(Survey survey, StorageNodes nodes) {
     Map<Question, String> asked = new HashMap<>();
     Map<String, Long> unrepaired = new TreeMap<>();
-    Set<String> explained = new HashSet<>();
     for (Ring ring : survey.objectRings().values()) {
       for (RingDevice device : ring.devices()) {
         String name = device.address() + " " + device.device();
@@ -50,10 +49,6 @@ public record Damage(
             .map(DevicesReport.Device::stored)
             .ifPresent(
                 store -> {
-                  if (store.quarantined() > 0
-                      && store.repairs().recorded() >= store.quarantined()) {
-                    explained.add(name);
-                  }
                   if (store.repairs().losses() > 0) {
                     unrepaired.put(name, store.repairs().losses());
                     asked.put(
@@ -79,10 +74,22 @@ public record Damage(
     return new Damage(
         List.copyOf(lost),
         unrepaired,
-        explained,
+        unrecorded(survey),
         nodes.cluster().containerRing().current().devices().stream()
             .anyMatch(
                 device -> survey.deviceOf(device).map(DevicesReport.Device::closed).isPresent()));
+  }
+
+  private static Map<String, Long> unrecorded(Survey survey) {
+    Map<String, Long> counts = new TreeMap<>();
+    for (Endpoint server : survey.firsts()) {
+      for (ReplicationReport.RepairStatus repairs : survey.replication(server).repairs()) {
+        if (repairs.lost() > repairs.recorded()) {
+          counts.put(server + " " + repairs.device(), repairs.lost() - repairs.recorded());
+        }
+      }
+    }
+    return counts;
   }
 
   private static Multimap<Key, Holder> holders(StorageNodes nodes, Map<Question, String> asked) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.martlet.control.cluster.HealthConfig;
 import org.martlet.control.operator.Words;
@@ -97,19 +98,16 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
 
   /// Those without a loss record: the cluster's own, and all on servers of earlier releases.
   private void lostObjects(Findings found) {
-    for (ClusterStatus.Repairs repairs : status.repairs()) {
-      if (repairs.lost() > 0
-          && !clues.damage().explained().contains(repairs.node() + " " + repairs.device())) {
-        found.add(
-            Problem.OBJECTS_LOST,
-            Level.CRITICAL,
-            repairs.node() + " " + repairs.device(),
-            Words.count(repairs.lost())
-                + " damaged objects have no other replica on their primaries",
-            Remedy.of(
-                "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
-                    + " If there is none, store them again from a backup. Then a restart of the server clears this"));
-      }
+    for (Map.Entry<String, Long> device : clues.damage().unrecorded().entrySet()) {
+      found.add(
+          Problem.OBJECTS_LOST,
+          Level.CRITICAL,
+          device.getKey(),
+          Words.count(device.getValue())
+              + " damaged objects have no other replica on their primaries",
+          Remedy.of(
+              "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
+                  + " If there is none, store them again from a backup. Then a restart of the server clears this"));
     }
   }
 

@@ -156,6 +156,33 @@ class LostObjectsIT {
     assertThat(complaints()).isEmpty();
   }
 
+  /// A damaged fragment leaves no loss record.
+  @Test
+  void earlierDamageOnTheDiskKeepsNoWarningAlive() throws IOException {
+    open("disks=1x3 erasure=2+1");
+    site.must(
+        Call.s3("PUT", "/files/coded")
+            .with("x-amz-storage-class", "STANDARD_IA")
+            .document("in a fragment" + " ".repeat(300_000)));
+    world.awaitQuiet();
+    int fragments = 0;
+    for (Path disk : site.disks()) {
+      fragments += OpenSite.damage(disk, "in a fragment");
+    }
+    assertThat(fragments).isEqualTo(1);
+    site.must(Hit.BODY.put(PLAIN));
+    damage(site.disks(), Hit.BODY.text);
+    site.live(Duration.ofDays(14));
+    assertLost(PLAIN);
+
+    site.must(Call.s3("DELETE", PLAIN));
+    site.runServices();
+
+    assertThat(complaints()).isEmpty();
+    assertThat(site.site.first().status().repairs())
+        .allSatisfy(repairs -> assertThat(repairs.lost()).isPositive());
+  }
+
   @Test
   void statusNamesWhatScrubbingFindsForAsLongAsItIsLost() throws IOException {
     open("");

@@ -6,6 +6,7 @@ import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,19 @@ class LostOwnObjectsIT {
         .contains("No damage.");
     restart();
     assertThat(site.complaints()).isEmpty();
+  }
+
+  @Test
+  void statusCountsOnlyTheLossesThatItCannotName() throws IOException {
+    site.fsck();
+    world.awaitQuiet();
+    assertThat(OpenSite.damage(site.disks().getFirst(), "/.fsck/")).isPositive();
+    assertThat(OpenSite.damage(site.disks().getFirst(), "/AUTH_main/files/a")).isPositive();
+
+    site.live(Duration.ofDays(14));
+
+    assertThat(site.site.first().status().repairs().getFirst().lost()).isEqualTo(2);
+    assertThat(site.complaints()).anyMatch(line -> line.startsWith("OBJECTS_LOST 1 damaged"));
   }
 
   @Test

@@ -11,7 +11,6 @@ import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.Refused;
-import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.outbox.Outbox;
 import org.martlet.objectserver.outbox.OutboxDevice;
 import org.martlet.objectserver.server.device.BufferedBodies;
@@ -172,14 +171,14 @@ public final class DeviceTable {
     Gaps gaps = new Gaps();
     Device.Fragments fragments = new Device.Fragments(surroundings.ticker(), times);
     store.whenQuarantined(
-        key -> {
+        (key, recorded) -> {
           if (key.isFragment()) {
             fragments
                 .hints()
                 .add(key.policy(), FragmentRecords.name(key), FragmentHint.Reason.DAMAGED);
           } else {
             gaps.add(key);
-            repairs.add(key, Repairs.Reason.DAMAGED);
+            repairs.addDamaged(key, recorded);
           }
           quarantined.add(key.policy());
         });

@@ -279,10 +279,7 @@ final class ReconHandler {
             store.quarantine(),
             store.queued(),
             new DevicesReport.Repairs(
-                device.repairs().size(),
-                device.repairs().dropped(),
-                store.losses().count(),
-                store.losses().recorded()),
+                device.repairs().size(), device.repairs().dropped(), store.losses().count()),
             lastPass(device),
             counts(device),
             store.wholePolicies(),

@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
@@ -90,7 +89,7 @@ public interface DeviceStore extends AutoCloseable {
 
   /// Sets the listener for objects that are quarantined from now on, and replaces the previous one.
   /// It runs on the thread that found the damage, and must be quick.
-  void whenQuarantined(Consumer<ObjectKey> listener);
+  void whenQuarantined(QuarantineListener listener);
 
   /// Whether the device would refuse a mutation with a body of this length now, whatever waits in
   /// the queue. Ask this before you receive the first byte of a body. Never blocks on the device's

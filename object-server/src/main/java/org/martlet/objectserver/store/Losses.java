@@ -7,12 +7,9 @@ import org.martlet.objectserver.state.ObjectRecord;
 
 /// The loss records of a device: see [org.martlet.common.replication.Loss].
 ///
-/// - Threads: the counts never block; the others block on the device.
+/// - Threads: the count never blocks; the others block on the device.
 public interface Losses {
   long count();
-
-  /// How many damaged records have left one since the device was opened.
-  long recorded();
 
   /// In the order of their keys.
   List<ObjectRecord> first(int limit) throws StoreFault;

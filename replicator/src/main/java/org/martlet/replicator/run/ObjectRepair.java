@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
@@ -22,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /// Repairs single records of a local device.
 ///
-/// @param lost counts damaged records of which no primary has a good copy
-record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLong lost) {
+/// @param onLoss runs for each damaged record of which no primary has a good copy
+record ObjectRepair(String device, ObjectExchange exchange, Pass pass, Runnable onLoss) {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectRepair.class);
 
   /// @param names of one partition
@@ -75,7 +74,7 @@ record ObjectRepair(String device, ObjectExchange exchange, Pass pass, AtomicLon
       }
     }
     if (allAnswered && copies.isEmpty()) {
-      lost.incrementAndGet();
+      onLoss.run();
       LOG.error("{}: the replica of {} is damaged, and no primary has another", device, name);
       return true;
     }

@@ -41,11 +41,18 @@ public final class RepairQueue {
 
   private record Key(int policy, RecordName name) {}
 
+  /// @param recorded see [Repairs.Repair]
+  private record Cause(Repairs.Reason reason, boolean recorded) {
+    boolean isDamage() {
+      return reason == Repairs.Reason.DAMAGED;
+    }
+  }
+
   /// Repairs that are made together.
-  private record Group(int policy, PartitionId partition, Repairs.Reason reason) {}
+  private record Group(int policy, PartitionId partition, Cause cause) {}
 
   /// When to try a repair again.
-  private record Attempt(Repairs.Reason reason, Duration pause, Instant at) {}
+  private record Attempt(Cause cause, Duration pause, Instant at) {}
 
   private final String device;
   private final RepairSource source;
@@ -59,7 +66,7 @@ public final class RepairQueue {
   private final AtomicLong done = new AtomicLong();
   private final AtomicLong droppedHere = new AtomicLong();
   private volatile long droppedThere;
-  private final AtomicLong lost = new AtomicLong();
+  private final LossCounts losses = new LossCounts();
   private boolean complained;
 
   /// @param workers those of the device's policies
@@ -77,8 +84,9 @@ public final class RepairQueue {
   }
 
   RepairStatus status() {
+    LossCounts.Totals lost = losses.totals();
     return new RepairStatus(
-        device, queued, done.get(), droppedHere.get() + droppedThere, lost.get());
+        device, queued, done.get(), droppedHere.get() + droppedThere, lost.all(), lost.recorded());
   }
 
   boolean hasWork() {
@@ -120,7 +128,8 @@ public final class RepairQueue {
         continue;
       }
       Key key = new Key(repair.policy(), repair.name());
-      Attempt now = new Attempt(repair.reason(), FIRST_PAUSE, clock.instant());
+      Cause cause = new Cause(repair.reason(), repair.recorded());
+      Attempt now = new Attempt(cause, FIRST_PAUSE, clock.instant());
       waiting.merge(key, now, RepairQueue::both);
     }
     return page.repairs().size() == PAGE;
@@ -128,7 +137,7 @@ public final class RepairQueue {
 
   /// A damaged copy must be restored before it can be sent anywhere.
   private static Attempt both(Attempt before, Attempt now) {
-    return before.reason() == Repairs.Reason.DAMAGED ? before : now;
+    return before.cause().isDamage() && !now.cause().isDamage() ? before : now;
   }
 
   private void retryForPeersThatAreBack() {
@@ -141,7 +150,7 @@ public final class RepairQueue {
         waiting.replaceAll(
             (key, attempt) ->
                 key.policy() == policy
-                    ? new Attempt(attempt.reason(), FIRST_PAUSE, clock.instant())
+                    ? new Attempt(attempt.cause(), FIRST_PAUSE, clock.instant())
                     : attempt);
       }
     }
@@ -157,7 +166,7 @@ public final class RepairQueue {
           if (worker != null && (clockWentBack || !attempt.at().isAfter(now))) {
             PartitionId partition = worker.holding().ring().get().partition(key.name().hash());
             due.computeIfAbsent(
-                    new Group(key.policy(), partition, attempt.reason()), g -> new ArrayList<>())
+                    new Group(key.policy(), partition, attempt.cause()), g -> new ArrayList<>())
                 .add(key.name());
           }
         });
@@ -184,13 +193,15 @@ public final class RepairQueue {
     if (!pass.isCurrent().getAsBoolean()) {
       return;
     }
-    ObjectRepair repair = new ObjectRepair(device, worker.objects(), pass, lost);
-    repair.run(names, group.reason()).forEach(name -> settled.add(new Key(group.policy(), name)));
+    Cause cause = group.cause();
+    ObjectRepair repair =
+        new ObjectRepair(device, worker.objects(), pass, () -> losses.add(cause.recorded()));
+    repair.run(names, cause.reason()).forEach(name -> settled.add(new Key(group.policy(), name)));
     names.forEach(name -> tried.add(new Key(group.policy(), name)));
   }
 
   private Attempt later(Attempt attempt) {
     Duration next = new ExponentialBackoff(FIRST_PAUSE, LAST_PAUSE).longer(attempt.pause());
-    return new Attempt(attempt.reason(), next, clock.instant().plus(attempt.pause()));
+    return new Attempt(attempt.cause(), next, clock.instant().plus(attempt.pause()));
   }
 }

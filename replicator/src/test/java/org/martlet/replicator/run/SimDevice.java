@@ -127,7 +127,7 @@ final class SimDevice {
   }
 
   void wantRepair(RecordName hash, Repairs.Reason reason) {
-    repairs.add(new Repairs.Repair(++repairIds, 0, hash, reason));
+    repairs.add(new Repairs.Repair(++repairIds, 0, hash, reason, false));
   }
 
   private void put(RecordName hash, Held held) {

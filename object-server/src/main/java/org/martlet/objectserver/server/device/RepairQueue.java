@@ -21,7 +21,8 @@ public final class RepairQueue {
   static final int LIMIT = 20_000;
 
   /// @param id grows, even after a restart of the server
-  public record Repair(long id, ObjectKey key, Reason reason) {}
+  /// @param recorded whether a damaged record has left another in its place
+  public record Repair(long id, ObjectKey key, Reason reason, boolean recorded) {}
 
   private final TreeMap<Long, Repair> waiting = new TreeMap<>();
   private final Map<ObjectKey, Repair> newest = new HashMap<>();
@@ -36,12 +37,21 @@ public final class RepairQueue {
     this.handedOut = nextId - 1;
   }
 
-  public synchronized void add(ObjectKey key, Reason reason) {
+  public void add(ObjectKey key, Reason reason) {
+    add(key, reason, false);
+  }
+
+  /// @param recorded see [Repair]; the last word counts
+  public void addDamaged(ObjectKey key, boolean recorded) {
+    add(key, Reason.DAMAGED, recorded);
+  }
+
+  private synchronized void add(ObjectKey key, Reason reason, boolean recorded) {
     changes++;
     Repair known = newest.get(key);
     if (known != null && known.id() > handedOut) {
-      if (known.reason().compareTo(reason) < 0) {
-        put(new Repair(known.id(), key, reason));
+      if (known.reason().compareTo(reason) <= 0) {
+        put(new Repair(known.id(), key, reason, recorded));
       }
       return;
     }
@@ -49,7 +59,7 @@ public final class RepairQueue {
       dropped++;
       return;
     }
-    put(new Repair(nextId++, key, reason));
+    put(new Repair(nextId++, key, reason, recorded));
   }
 
   private void put(Repair repair) {

@@ -38,7 +38,11 @@ public final class RepairHandler {
 
   private static Repairs.Repair told(RepairQueue.Repair repair) {
     return new Repairs.Repair(
-        repair.id(), repair.key().policy(), repair.key().name(), repair.reason());
+        repair.id(),
+        repair.key().policy(),
+        repair.key().name(),
+        repair.reason(),
+        repair.recorded());
   }
 
   /// Notes records that replicas are said to lack.

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.Loss;
@@ -16,6 +14,7 @@ import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Losses;
+import org.martlet.objectserver.store.QuarantineListener;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
@@ -33,8 +32,7 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
   private final DeviceParts parts;
   private final CommitQueue queue;
   private final Remains remains;
-  private final AtomicLong recorded = new AtomicLong();
-  private volatile Consumer<ObjectKey> listener = key -> {};
+  private volatile QuarantineListener listener = (key, recorded) -> {};
 
   DamagedRecords(DeviceParts parts, CommitQueue queue, Remains remains) {
     this.remains = remains;
@@ -42,7 +40,7 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
     this.queue = queue;
   }
 
-  void tell(Consumer<ObjectKey> ofQuarantined) {
+  void tell(QuarantineListener ofQuarantined) {
     listener = ofQuarantined;
   }
 
@@ -69,9 +67,8 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
       keepRemains(found, sound.isPresent());
     }
     if (replace(key, found, successor)) {
-      successor.ifPresent(any -> recorded.incrementAndGet());
       parts.health().faults().quarantined();
-      listener.accept(key);
+      listener.quarantined(key, successor.isPresent());
     }
   }
 
@@ -115,8 +112,7 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
       Optional<Envelope> successor = Successors.of(key, entry, Optional.of(path));
       if (replace(key, entry, successor) && successor.isEmpty()) {
         LOG.error("{} is damaged and goes to quarantine", path);
-        recorded.decrementAndGet();
-        listener.accept(key);
+        listener.quarantined(key, false);
       }
     }
   }
@@ -124,11 +120,6 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
   @Override
   public long count() {
     return parts.index().losses().count();
-  }
-
-  @Override
-  public long recorded() {
-    return recorded.get();
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
@@ -68,6 +67,7 @@ import org.martlet.objectserver.store.OpenBody;
 import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.OpeningProgress;
 import org.martlet.objectserver.store.PolicyStatistics;
+import org.martlet.objectserver.store.QuarantineListener;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.Scrubber;
 import org.martlet.objectserver.store.StoreEnvironment;
@@ -311,7 +311,7 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
-  public void whenQuarantined(Consumer<ObjectKey> listener) {
+  public void whenQuarantined(QuarantineListener listener) {
     damaged.tell(listener);
   }
 

@@ -44,6 +44,15 @@ class RepairQueueTest {
   }
 
   @Test
+  void theLastDamageSaysWhetherARecordIsLeft() {
+    queue.addDamaged(key(1), true);
+    queue.add(key(1), Reason.MISSED);
+    queue.addDamaged(key(2), true);
+    queue.addDamaged(key(2), false);
+    assertThat(queue.after(0, 9)).extracting(Repair::recorded).containsExactly(true, false);
+  }
+
+  @Test
   void whatIsNotedAfterItWasHandedOutOutlivesTheConfirmation() {
     queue.add(key(1), Reason.HANDOFF);
     long handedOut = queue.after(0, 9).getFirst().id();

@@ -416,6 +416,6 @@ class HttpObjectReplicaIT {
     Repairs repairs = source.repairs(5, 10);
     assertThat(repairs.dropped()).isEqualTo(3);
     assertThat(repairs.repairs())
-        .containsExactly(new Repairs.Repair(6, 1, HASH, Repairs.Reason.DAMAGED));
+        .containsExactly(new Repairs.Repair(6, 1, HASH, Repairs.Reason.DAMAGED, false));
   }
 }
