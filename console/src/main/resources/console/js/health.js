@@ -75,13 +75,12 @@ function Copies({ policies }) {
 function Replication({ replication, repairs, outbox, copies, remaining, devices }) {
   // Every pass reports every disk that is away, in words of its own.
   const away = devices.filter(device => !works(device)).length, absent = away > 0 && `${count(away, 'disk that is', 'disks that are')} out of service`;
-  const left = replication.reduce((sum, pass) => sum + pass.left, 0), queued = repairs.reduce((sum, one) => sum + one.queued, 0), lost = repairs.reduce((sum, one) => sum + one.lost, 0);
+  const left = replication.reduce((sum, pass) => sum + pass.left, 0), queued = repairs.reduce((sum, one) => sum + one.queued, 0);
   const waiting = [...new Set(replication.flatMap(pass => pass.waiting))], complete = replication.map(pass => pass.last_complete).filter(Boolean).sort();
   return html`<section><h2>Replicas online</h2><${Copies} policies=${copies.policies} /><h2>Repair</h2><p class="moves">${remaining.text}</p>
     ${remaining.eta_seconds !== null && html`<div class="meter" aria-hidden="true"><b style=${{ width: 100 * remaining.done / (remaining.done + remaining.left) + '%' }}></b></div>`}<dl class="facts-list">
     <dt>Being compared</dt><dd>${left ? `${count(left, 'partition')} left in this pass` : 'nothing left in this pass'}</dd>
     <dt>To be repaired</dt><dd>${[queued > 0 && count(queued, 'replica', 'replicas'), absent && `all replicas of ${absent}`].filter(Boolean).join(', and ') || 'none'}</dd>
-    ${lost > 0 && html`<dt>Lost</dt><dd class="wrong">${count(lost, 'replica', 'replicas')} without a sound other one</dd>`}
     <dt>Listings behind</dt><dd>${outbox.due + outbox.queued ? count(outbox.due + outbox.queued, 'update') : 'none'}</dd>
     <dt>All compared</dt><dd>${complete.length === replication.length && complete.length ? when(new Date(complete[0])) : 'not since the start of the servers'}</dd>
     ${waiting.length > 0 && html`<dt>Waits for</dt><dd>${absent || waiting.slice(0, REASONS).join('; ') + (waiting.length > REASONS ? `; and ${waiting.length - REASONS} more` : '')}</dd>`}</dl></section>`;
