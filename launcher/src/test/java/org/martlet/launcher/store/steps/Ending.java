@@ -3,6 +3,7 @@ package org.martlet.launcher.store.steps;
 import com.google.common.collect.ListMultimap;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -35,14 +36,30 @@ record Ending(Stage stage) {
     new Salvaging(stage).compare();
   }
 
+  /// After each step. Martlet stops an import or a mirror that is held up for 90 days, and `status`
+  /// warns after 30. The next step may take 31 days, and the repair eight.
+  void heedWarnings(Step step) throws IOException {
+    Instant longAgo = stage.world.time.instant().minus(Duration.ofDays(45));
+    if (!stage.buckets.all().isEmpty()
+        && (stage.imports.isOpenSince(longAgo) || stage.mirror.mayBeBehindSince(longAgo))) {
+      heal(step);
+      stage.imports.finish();
+      stage.mirror.finish();
+    }
+  }
+
   private void settle(Step step) throws IOException {
+    heal(step);
+    stage.requests.calm();
+    stage.imports.finish();
+    stage.mirror.finish();
+  }
+
+  private void heal(Step step) throws IOException {
     stage.services.release();
     stage.writes.endAll();
     stage.site.machines.forEach(machine -> machine.skew(Duration.ZERO));
     stage.health.repair(step);
-    stage.requests.calm();
-    stage.imports.finish();
-    stage.mirror.finish();
   }
 
   /// Deletes everything. The devices must then become empty.

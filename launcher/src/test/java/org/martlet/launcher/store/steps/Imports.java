@@ -1,6 +1,7 @@
 package org.martlet.launcher.store.steps;
 
 import java.time.Duration;
+import java.time.Instant;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Answer;
@@ -25,6 +26,7 @@ final class Imports {
 
   private final Stage stage;
   private Phase phase = Phase.AT_SOURCE;
+  private Instant opened = Instant.MAX;
   private boolean mayHaveEnded;
   private String findings = "";
 
@@ -34,6 +36,10 @@ final class Imports {
 
   boolean hasBegun() {
     return phase != Phase.AT_SOURCE;
+  }
+
+  boolean isOpenSince(Instant moment) {
+    return phase != Phase.ENDED && opened.isBefore(moment);
   }
 
   void advance(Step step) {
@@ -111,6 +117,7 @@ final class Imports {
             .document(
                 "{'buckets': [{'source_account': '', 'source_bucket': '%1$s', 'account': 'AUTH_main', 'bucket': '%1$s'}], 'attach': %2$s}",
                 bucket.name, readsThrough));
+    opened = stage.world.time.instant();
     bucket.importBegins();
     stage.jobs.forget(bucket);
     if (readsThrough) {

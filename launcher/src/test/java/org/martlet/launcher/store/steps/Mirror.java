@@ -26,6 +26,7 @@ final class Mirror {
   private final Stage stage;
   private final boolean sendsRemovals;
   private final Destination destination;
+  private Instant caughtUp = Instant.MAX;
 
   Mirror(Stage stage, boolean sendsRemovals) {
     this.stage = stage;
@@ -33,7 +34,12 @@ final class Mirror {
     this.destination = new Destination(sendsRemovals);
   }
 
+  boolean mayBeBehindSince(Instant moment) {
+    return caughtUp.isBefore(moment);
+  }
+
   void begin() {
+    caughtUp = stage.world.time.instant();
     Site there = stage.other.orElseThrow();
     stage.requests.need(there, Call.swift("PUT", BUCKET));
     stage.requests.need(there, Buckets.versioning(Buckets.SENT, true));
@@ -150,6 +156,7 @@ final class Mirror {
           World.checkPatience("the mirror " + status, begun);
           send();
         }
+        caughtUp = stage.world.time.instant();
         compare(bucket, true);
       }
     }

@@ -92,6 +92,7 @@ public final class Run {
     stage.services.tidy();
     stage.jobs.collect();
     stage.comparison.afterStep();
+    stage.ending.heedWarnings(step);
     Violation.unless(
         stage.world.log.defect().isEmpty(), "the log tells of no defect", stage.world.log.defect());
   }
