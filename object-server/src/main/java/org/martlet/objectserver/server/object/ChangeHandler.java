@@ -40,7 +40,7 @@ public final class ChangeHandler {
       IntentHandler intents) {
     this.intents = intents;
     this.listings = listings;
-    this.puts = new PutHandler(budget, buffers, listings, primaries, gate);
+    this.puts = new PutHandler(budget, buffers, listings, primaries, gate, clock);
     this.posts = new PostHandler(listings);
     this.deletes = new DeleteHandler(listings);
     this.locks = new LockHandler(primaries, listings, clock);

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.object;
 
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.Headers;
@@ -33,13 +34,16 @@ final class PutHandler {
   private final Standings standings;
   private final Primaries primaries;
   private final CommitGate gate;
+  private final InstantSource clock;
 
   PutHandler(
       BodyBudget budget,
       ReadBuffers buffers,
       ListingUpdates listings,
       Primaries primaries,
-      CommitGate gate) {
+      CommitGate gate,
+      InstantSource clock) {
+    this.clock = clock;
     this.primaries = primaries;
     this.gate = gate;
     this.standings = new Standings(primaries);
@@ -59,7 +63,7 @@ final class PutHandler {
       Standings.mustBePrimary(primaries, call);
     }
     DueTargets due = listings.due(call);
-    return new PutReception(request, due, gate, standings.of(call.object()))
+    return new PutReception(request, due, gate, standings.of(call.object()), clock)
         .receive(budget, buffers)
         .thenCompose(outcome -> answer(call, due, outcome));
   }

@@ -2,6 +2,9 @@ package org.martlet.objectserver.server.object;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +40,25 @@ import org.martlet.objectserver.store.StoreFault;
 
 /// Decides about one PUT before its body is received, and stores it afterwards.
 final class PutReception implements BodyReception.Receiver {
+  /// A record has the time at which its upload began. If that is older than the reclaim age and no
+  /// primary has taken the record, a handoff can neither hand it over nor drop it.
+  private static final Duration SLOWEST_TO_HANDOFF = Duration.ofDays(1);
+
   private final PutRequest request;
   private final DueTargets due;
   private final CommitGate gate;
   private final Device device;
   private final Body body;
   private final Standing standing;
+  private final InstantSource clock;
+  private final Instant begun;
   private final @Nullable MessageDigest md5;
 
   /// @param standing of the device before it looks at the object
-  PutReception(PutRequest request, DueTargets due, CommitGate gate, Standing standing) {
+  PutReception(
+      PutRequest request, DueTargets due, CommitGate gate, Standing standing, InstantSource clock) {
+    this.clock = clock;
+    this.begun = clock.instant();
     this.gate = gate;
     this.request = request;
     this.due = due;
@@ -129,6 +141,9 @@ final class PutReception implements BodyReception.Receiver {
 
   @Override
   public CompletableFuture<MutationOutcome> submit(NewBody stored) throws StoreFault {
+    if (standing == Standing.LEFT && clock.instant().isAfter(begun.plus(SLOWEST_TO_HANDOFF))) {
+      throw new Refused(503, "This upload has taken over a day, so only primaries store it");
+    }
     BackendFields.timestamp(request.call().object().headers(), BackendHeaders.COMMIT_BY)
         .ifPresent(gate::mustBeInTime);
     if (request.transfer().isKept()) {
