@@ -6,12 +6,14 @@ import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.clusterclient.backend.Settings;
+import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -30,7 +32,7 @@ import org.martlet.storageservice.container.ListingPart;
 /// the other does not pass a quota, also through several proxies.
 ///
 /// - Cost: near a quota, a request for each write; for an account, two for each container to which
-///   this proxy has just written.
+///   this proxy has just written, and two more if these are several.
 /// - Bounds: [#MAX_ACCOUNTS], with [#MAX_CONTAINERS] each.
 /// - Errors: none. If servers do not answer, the cached counts apply.
 /// - Threads: any; blocks.
@@ -43,6 +45,9 @@ public final class CurrentUsage {
 
   private static final int MAX_ACCOUNTS = 10_000;
   private static final int MAX_CONTAINERS = 8;
+
+  /// How often the rows of an account are read at most, if reports arrive meanwhile.
+  private static final int ATTEMPTS = 3;
 
   /// More than any quota, and far from an overflow.
   private static final long ENDLESS = 1L << 56;
@@ -137,24 +142,23 @@ public final class CurrentUsage {
   public AccountInfo ofAccount(ObjectPath container, AccountInfo cached)
       throws InterruptedException {
     @Nullable Recent known = recent.getIfPresent(container.account());
-    List<String> names =
+    List<ObjectPath> containers =
         Stream.concat(
                 Stream.of(String.valueOf(container.container())),
                 known == null ? Stream.of() : known.containers(ticker.read()).stream())
             .distinct()
+            .map(name -> ObjectPath.container(container.account(), name))
             .toList();
-    @Nullable AccountInfo usage = null;
-    for (String name : names) {
-      ObjectPath path = ObjectPath.container(container.account(), name);
-      Optional<Reported> reported = reported(path);
-      if (reported.isEmpty()) {
-        break;
-      }
-      // The sums are read first: a report that arrives meanwhile must not count twice.
-      usage =
-          withUnreported(usage == null ? reported.get().account : usage, path, reported.get().row);
+    Optional<Reported> reported =
+        containers.size() == 1 ? page(container) : together(container.account(), containers);
+    if (reported.isEmpty()) {
+      return cached;
     }
-    return usage == null ? cached : usage;
+    AccountInfo usage = reported.get().account;
+    for (Map.Entry<ObjectPath, Amount> row : reported.get().rows.entrySet()) {
+      usage = withUnreported(usage, row.getKey(), row.getValue());
+    }
+    return usage;
   }
 
   private AccountInfo withUnreported(AccountInfo account, ObjectPath container, Amount reported)
@@ -174,10 +178,42 @@ public final class CurrentUsage {
     return now.exists() ? Optional.of(ContainerInfo.of(now.headers())) : Optional.empty();
   }
 
-  /// An account's sums, and the part of one container in them.
-  private record Reported(AccountInfo account, Amount row) {}
+  /// An account's sums, and the parts of some containers in them.
+  private record Reported(AccountInfo account, Map<ObjectPath, Amount> rows) {}
 
-  private Optional<Reported> reported(ObjectPath container) throws InterruptedException {
+  /// The sums of a page fit only its own row: a report may arrive before the next page, and another
+  /// replica may give that. So the rows are read between two HEADs, until no report lies between
+  /// these. If reports never pause, the later sums apply, in which a write can count twice.
+  private Optional<Reported> together(String account, List<ObjectPath> containers)
+      throws InterruptedException {
+    ListingHead before = head(account);
+    for (int attempt = 1; before.exists(); attempt++) {
+      Map<ObjectPath, Amount> rows = new LinkedHashMap<>();
+      for (ObjectPath container : containers) {
+        Optional<Reported> page = page(container);
+        if (page.isEmpty()) {
+          return Optional.empty();
+        }
+        rows.putAll(page.get().rows);
+      }
+      ListingHead after = head(account);
+      if (after.exists() && (after.weight().equals(before.weight()) || attempt == ATTEMPTS)) {
+        return Optional.of(new Reported(AccountInfo.of(after.headers()), rows));
+      }
+      before = after;
+    }
+    return Optional.empty();
+  }
+
+  private ListingHead head(String account) throws InterruptedException {
+    ObjectPath path = ObjectPath.account(account);
+    Response head =
+        servers.read(new ListingServers.Ask("HEAD", path, "", new Headers(), "-"), false);
+    head.body().close();
+    return new ListingHead(head.status(), head.headers());
+  }
+
+  private Optional<Reported> page(ObjectPath container) throws InterruptedException {
     String name = String.valueOf(container.container());
     String query = ListingPart.first(1).withPrefix(name).query();
     ObjectPath account = ObjectPath.account(container.account());
@@ -194,7 +230,7 @@ public final class CurrentUsage {
           row = new Amount(first.count().orElse(0L), first.size());
         }
       }
-      return Optional.of(new Reported(AccountInfo.of(page.headers()), row));
+      return Optional.of(new Reported(AccountInfo.of(page.headers()), Map.of(container, row)));
     } catch (Failure broken) {
       return Optional.empty();
     }
