@@ -10,7 +10,9 @@ import org.martlet.common.protocol.BackendHeaders;
 ///
 /// @param refusers the devices that have refused each request with that clock
 /// @param began when the first of them was sent, by the [WaitClock]
-public record Attempt(BackendAnswer answer, Set<Vote.Voter> refusers, long began) {
+/// @param isOnPrimary whether a primary with a vote has taken it from this very request
+public record Attempt(
+    BackendAnswer answer, Set<Vote.Voter> refusers, long began, boolean isOnPrimary) {
   /// Whether a promise has kept it from a majority, while some device may have it.
   public boolean isOpen() {
     return answer.headers().contains(BackendHeaders.PROMISED);
@@ -23,6 +25,6 @@ public record Attempt(BackendAnswer answer, Set<Vote.Voter> refusers, long began
 
   /// The same if a client may have read the change, whatever devices say from now on.
   public Attempt perhapsRead() {
-    return new Attempt(answer, Set.of(), began);
+    return new Attempt(answer, Set.of(), began, isOnPrimary);
   }
 }

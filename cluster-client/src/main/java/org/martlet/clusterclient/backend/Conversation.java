@@ -23,6 +23,7 @@ import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.Standing;
 
 /// The requests and answers of one change, whichever way its body travels: the devices and the
 /// request of the present round, their answers, which of them stored the change, and the result.
@@ -59,6 +60,9 @@ final class Conversation {
 
   /// The devices that had refused each request with the present clock, at the [#finish].
   private final Set<Vote.Voter> refusers = new HashSet<>();
+
+  /// Whether a primary with a vote has taken the change in this round.
+  private volatile boolean isOnPrimary;
 
   private final FullDevices full = new FullDevices();
   private volatile BackendRequest request;
@@ -118,7 +122,7 @@ final class Conversation {
 
   /// What the last round has shown; after [#answer].
   Attempt attempt(BackendAnswer answer) {
-    return new Attempt(answer, Set.copyOf(refusers), firstSent());
+    return new Attempt(answer, Set.copyOf(refusers), firstSent(), isOnPrimary);
   }
 
   private long firstSent() {
@@ -273,6 +277,7 @@ final class Conversation {
     nodes = order.get();
     earlier = null;
     refusers.clear();
+    isOnPrimary = false;
     answers.clear();
     copyOfSlot.clear();
     heldBack.clear();
@@ -343,6 +348,12 @@ final class Conversation {
     answers.put(vote.voter(), response.headers());
     if (!result.isDone() && vote.status() == 409 && hasAlwaysRefused(vote)) {
       refusers.add(vote.voter());
+    }
+    if (vote.status() != 409
+        && tookIt(response)
+        && vote.standing() == Standing.VOTER
+        && rules.majority().isMember(vote)) {
+      isOnPrimary = true;
     }
   }
 

@@ -87,6 +87,16 @@ public final class ExclusiveWrites {
               .allMatch(before -> before != null && oldest.isAfter(before));
     }
 
+    /// Whether a majority has something after a write, and no conditional write has replaced that
+    /// write unseen. One that has not heard the primary with the write would have left a fence.
+    ///
+    /// @param clock of a write that a primary has taken while it heeded its promises
+    public boolean hasPassed(Timestamp clock) {
+      return Collections.min(promises.states).isAfter(clock)
+          && !earlierFence().overtakes(clock)
+          && !promises.placement.isMoving();
+    }
+
     /// Whether the present primaries among the answers are too few by themselves.
     public boolean needsFormerPrimaries() {
       if (!promises.placement.isMoving()) {

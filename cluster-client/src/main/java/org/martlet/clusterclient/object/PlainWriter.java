@@ -170,20 +170,30 @@ public final class PlainWriter {
 
     /// Sends it whole.
     public BackendAnswer send(Supplier<Body> body) throws InterruptedException {
-      Attempt attempt = attempt(body, Optional.empty());
+      // Only a claim can show that a version needs a second id.
+      Conflicts overtaken =
+          change.command().addsVersion() ? Conflicts.OVERTAKEN_VERSION : Conflicts.OVERTAKEN;
+      Attempt attempt = attempt(body, Optional.empty(), overtaken);
       return attempt.isOpen() ? new Completion(attempt, body).run() : attempt.answer();
     }
 
     private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier)
         throws InterruptedException {
+      return attempt(body, earlier, Conflicts.OVERTAKEN);
+    }
+
+    private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier, Conflicts overtaken)
+        throws InterruptedException {
       announce();
-      return cluster.attempt(placement, request().withBody(body), rules(), this::outbid, earlier);
+      return cluster.attempt(
+          placement, request().withBody(body), rules(overtaken), this::outbid, earlier);
     }
 
     /// Prepares to send its body piece by piece. The caller must close the result.
     public UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException {
       announce();
-      return cluster.uploadToCompletion(placement, request(), rules(), this::outbid, limits);
+      return cluster.uploadToCompletion(
+          placement, request(), rules(Conflicts.OVERTAKEN), this::outbid, limits);
     }
 
     private void announce() throws InterruptedException {
@@ -233,7 +243,8 @@ public final class PlainWriter {
       return request().headers();
     }
 
-    private WriteRules rules() {
+    /// @param overtaken what a conflict means unless the change is tentative
+    private WriteRules rules(Conflicts overtaken) {
       boolean isCoded =
           change.command() instanceof DeviceCommand.Put put
               && put.attributes().contains(Attributes.CODED);
@@ -242,7 +253,7 @@ public final class PlainWriter {
           isCoded || isCopy || ForeignClock.is(at())
               ? new MajorityRule(placement.electorate(), Consistency.STRONG)
               : cluster.majority(placement, target.policy()),
-          change.isTentative() ? Conflicts.OUTBID : Conflicts.OVERTAKEN,
+          change.isTentative() ? Conflicts.OUTBID : overtaken,
           switch (done()) {
             case 201 -> Missing.ANSWER;
             case 202 -> Missing.ASK_ANOTHER;
@@ -324,8 +335,10 @@ public final class PlainWriter {
               attempt(body, found.isEmpty() ? Optional.empty() : Optional.of(last.perhapsRead()));
           return true;
         }
-        if (!change.isTentative() && claim.showsPlainWriteAfter(sent)) {
-          // It counts as overtaken by that write. The devices still tell the row for the listing.
+        boolean isOlderVersion =
+            change.command().addsVersion() && last.isOnPrimary() && claim.hasPassed(sent);
+        if (!change.isTentative() && (isOlderVersion || claim.showsPlainWriteAfter(sent))) {
+          // It counts as overtaken. The devices still tell the row for the listing.
           change = change.withHeedsPromises(false);
         } else if (!found.isEmpty()) {
           return false;

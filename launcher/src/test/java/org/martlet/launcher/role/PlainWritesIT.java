@@ -307,6 +307,27 @@ class PlainWritesIT {
     assertThat(textWithout(0)).isEqualTo("plain");
   }
 
+  /// The promise is that of a lock, unless it has a fence.
+  @ParameterizedTest
+  @CsvSource({"false, later", "true, plain"})
+  void aVersionThatOneTookStaysBehindALaterOneUnlessThatIsFenced(boolean isFenced, String current)
+      throws Exception {
+    Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.ON, "plain"));
+    Timestamp first = write.at();
+    store(List.of(1, 2), CLAIM.at(ahead(50)));
+    if (isFenced) {
+      store(List.of(1, 2), fence(ahead(50), Timestamp.ZERO));
+    }
+    store(ALL, put(Versioning.ON, "later").at(ahead(50)));
+
+    assertThat(write.send(Body::empty).status()).isEqualTo(201);
+
+    assertThat(write.at().equals(first)).isNotEqualTo(isFenced);
+    assertThat(textWithout(0)).isEqualTo(current);
+    assertThat(head(1, BackendHeaders.OBJECT_VERSION, write.at().internal()).status())
+        .isEqualTo(200);
+  }
+
   /// The third primary may have shown it to a reader, together with the first.
   @Test
   void aWriteThatMayHaveBeenReadIsNotSentAgainAfterARival() throws Exception {
