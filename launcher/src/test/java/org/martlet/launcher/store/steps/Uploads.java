@@ -1,5 +1,7 @@
 package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,6 +30,9 @@ final class Uploads {
 
   /// The number of parts of each upload that its first completion has ended.
   private final Map<String, Integer> completed = new HashMap<>();
+
+  /// The lists of parts that the completions of each upload have named.
+  private final SetMultimap<String, String> lists = HashMultimap.create();
 
   private final Set<Content> contents = new HashSet<>();
 
@@ -138,6 +143,8 @@ final class Uploads {
     Skipped.unless(upload != null && !upload.parts.isEmpty());
     Map<String, String> condition = stage.writes.condition(step, name, change, "absent");
     boolean isOpen = name.bucket.openUploads().remove(upload.begun);
+    String id = upload.target.split("=")[1];
+    lists.put(id, upload.parts);
     change
         .leftOpenBy(400, 404, 409)
         .then(
@@ -150,8 +157,7 @@ final class Uploads {
                   upload.target,
                   answer);
               if (isOpen && answer.isSuccess()) {
-                completed.put(
-                    upload.target.split("=")[1], Answer.elements(upload.parts, "Part").size());
+                completed.put(id, Answer.elements(upload.parts, "Part").size());
               }
               if (!answer.isFailure() && answer.status() != 412) {
                 open.remove(name, upload);
@@ -172,6 +178,8 @@ final class Uploads {
     stage.requests.of(step, name).refusedBy(404, 409).send(Call.s3("DELETE", upload.target));
   }
 
+  /// If completions have named different parts, all attempts stay as long as one of the objects.
+  ///
   /// @param records of all devices, after quiet weeks
   void checkNoSpareParts(List<String> records) {
     completed.forEach(
@@ -182,7 +190,10 @@ final class Uploads {
                   .map(line -> line.split(" ")[0])
                   .distinct()
                   .toList();
-          Violation.unless(left.size() <= parts, "only the parts that an object uses stay", left);
+          Violation.unless(
+              left.size() <= parts || lists.get(id).size() > 1,
+              "only the parts that an object uses stay",
+              left);
         });
   }
 }
