@@ -128,6 +128,13 @@ public final class Network {
                 || request.headers().contains(BackendHeaders.DEADLINES)));
   }
 
+  /// For a version that can be locked, this step is binding, but only the next one shows. So a
+  // stall
+  /// in between delays a removal that disks have accepted.
+  private static boolean decidesRemoval(Request request) {
+    return request.method().equals("POST") && request.headers().contains(BackendHeaders.DEADLINES);
+  }
+
   /// Uploads do not count: they may wait for a client.
   boolean isQuietFor(Duration time) {
     return running.stream().allMatch(relay -> relay.isUpload)
@@ -194,7 +201,10 @@ public final class Network {
       Trap caught = trap().filter(one -> one.catches(from, request)).orElse(null);
       switch (caught == null ? null : caught.kind) {
         case null -> send(real, Runnable::run);
-        case STALL -> send(real, caught::hold);
+        case STALL -> {
+          faults.addAndGet(decidesRemoval(request) ? 1 : 0);
+          send(real, caught::hold);
+        }
         case DELAY -> {
           faults.incrementAndGet();
           caught.hold(() -> send(real, Runnable::run));
