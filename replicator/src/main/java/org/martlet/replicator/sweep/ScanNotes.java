@@ -5,9 +5,11 @@ import org.martlet.common.fragment.LastScan;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.recon.DevicesReport;
+import tools.jackson.core.JacksonException;
 
 /// Where a device keeps the end of its last clean [Walk], so that a restart does not end the rest.
 public interface ScanNotes {
@@ -51,11 +53,20 @@ public interface ScanNotes {
         Response response =
             calls.send(0, Request.withoutBody("GET", DevicesReport.PATH, new Headers()));
         return calls
-            .decoded(response, 8 << 20, answer -> answer.json(DevicesReport.class))
+            .decoded(response, 8 << 20, ScanNotes::report)
             .device(calls.device())
             .filter(own -> Set.of("low_space", "full").contains(own.state()))
             .isEmpty();
       }
     };
+  }
+
+  /// Other devices of the server may be missing or silent, and then lack most fields.
+  private static DevicesReport report(DeviceCalls.Answer answer) {
+    try {
+      return Lenient.read(answer.body(), DevicesReport.class);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException("it is no report of devices", e);
+    }
   }
 }
