@@ -135,7 +135,20 @@ public final class Name {
     for (Version version : versions) {
       version.written = version.written.converged();
       version.removable = version.removable.converged();
+      version.hasSpread = !version.write.isOpen();
     }
+  }
+
+  public void diskIsLost() {
+    versions.forEach(version -> version.hasMetLoss |= !version.hasSpread);
+  }
+
+  /// "A failed write can stay in the bucket's listing although its disk is gone."
+  public boolean mayBeStranded(Reads.Row row) {
+    return versions.stream()
+        .filter(one -> one.hasMetLoss && !known.hasHappened(one) && !one.write.isRefused())
+        .filter(one -> one.hasBody() && one.content.size() == row.size())
+        .anyMatch(one -> one.id == null || one.id.equals(row.id()));
   }
 
   /// The bodies that may be current.

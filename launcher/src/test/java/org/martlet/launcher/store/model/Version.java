@@ -69,6 +69,12 @@ public final class Version {
   boolean wasRead;
   boolean wasMissed;
 
+  /// A repair has come after its write.
+  boolean hasSpread;
+
+  /// Before that, a disk was lost.
+  boolean hasMetLoss;
+
   /// An import has yet to bring it.
   boolean isAwaited;
 

@@ -27,6 +27,7 @@ record Ending(Stage stage) {
   /// Heals, lets 40 days pass, and reads everything again.
   void age(Step step) throws IOException {
     settle(step);
+    new Losses(stage).removeStrandedRows();
     stage.services.live(Duration.ofDays(40), () -> false);
     stage.jobs.finish();
     stage.mirror.finish();

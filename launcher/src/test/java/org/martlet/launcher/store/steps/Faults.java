@@ -27,6 +27,7 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.store.model.Content;
+import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.ListingDamage;
 import org.martlet.launcher.store.world.Machine;
@@ -104,6 +105,7 @@ final class Faults {
     Path disk = damage(step, machine);
     stop(machine);
     machine.replace(disk);
+    stage.buckets.all().forEach(bucket -> bucket.names().forEach(Name::diskIsLost));
     boolean isCut = step.flag(Feature.CUTS, 7, "then-cut");
     if (isCut) {
       heal(step);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Version;
@@ -12,6 +13,7 @@ import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Machine;
+import org.martlet.launcher.store.world.Site;
 import org.martlet.launcher.store.world.World;
 
 /// The step that takes the last copy of a version. The model does not hear of that: "lost is not
@@ -46,6 +48,22 @@ record Losses(Stage stage) {
     remove(name, id);
     stage.services.replicate();
     stage.health.check("--json");
+  }
+
+  /// The manual's remedy for the row of a failed write whose only disk was wiped. After a repair.
+  void removeStrandedRows() {
+    for (Bucket bucket : stage.buckets.existing()) {
+      Site site = stage.buckets.site(bucket);
+      Comparison.rows(stage.requests.insist(site, Call.s3("GET", "/" + bucket.name + "?versions")))
+          .forEach(
+              (key, row) -> {
+                Name name = bucket.name(key);
+                Call read = Call.s3("HEAD", name.path() + "?versionId=" + row.id());
+                if (name.mayBeStranded(row) && stage.requests.ask(site, read).status() == 404) {
+                  remove(name, row.id());
+                }
+              });
+    }
   }
 
   /// @return the id of the version
