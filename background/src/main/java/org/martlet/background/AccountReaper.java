@@ -214,6 +214,9 @@ public final class AccountReaper extends DeviceService<DeletedAccounts> {
       Timestamp at =
           Timestamp.max(Timestamp.of(now.toInstant().minus(margin)), version.modified().nextTick());
       if (majorities.tell(place, new DeviceCommand.DeleteVersion(version.version()).at(at))) {
+        if (version.version().isLockable()) {
+          majorities.deleteStrandedRow(place, version.version(), at);
+        }
         return true;
       }
       progress()

@@ -8,6 +8,7 @@ import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ObjectLockProtocol;
+import org.martlet.clusterclient.object.StrandedRows;
 import org.martlet.clusterclient.parts.ClusterLedgers;
 import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledgers;
@@ -152,7 +153,13 @@ public record ObjectLayers(
 
     ObjectVersions versions =
         new ObjectVersions(
-            access, plain, writer, locks, keys, new References(plain, access)::mustAllow);
+            access,
+            plain,
+            writer,
+            locks,
+            new StrandedRows(cluster),
+            keys,
+            new References(plain, access)::mustAllow);
     return new ObjectLayers(
         uppermost,
         archiving,

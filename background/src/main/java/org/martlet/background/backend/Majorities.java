@@ -23,6 +23,7 @@ import org.martlet.clusterclient.listing.MajorityPages;
 import org.martlet.clusterclient.object.Backoff;
 import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.clusterclient.object.Refusal;
+import org.martlet.clusterclient.object.StrandedRows;
 import org.martlet.clusterclient.object.Target;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.http.Headers;
@@ -62,6 +63,7 @@ public final class Majorities {
   private final Backends backends;
   private final StorageCluster cluster;
   private final JudgedRemovals removals;
+  private final StrandedRows stranded;
   private final MajorityPages pages;
   private final ClusterListings replicas;
   private final LeasedListings listings;
@@ -73,6 +75,7 @@ public final class Majorities {
     this.cluster = backends.cluster();
     this.removals =
         new JudgedRemovals(cluster, backends.prompt(), backends.timing().ticker(), new Backoff());
+    this.stranded = new StrandedRows(cluster);
     this.pages = MajorityPages.strict(cluster);
     this.replicas = new ClusterListings(cluster, pages);
     this.listings =
@@ -183,6 +186,17 @@ public final class Majorities {
     Predicate<BackendAnswer> hasIt = answer -> JudgedRemovals.has(answer, change.at());
     return rounds.isMajority(
         paid(object, 1, () -> rounds.send(target.request(change), List.of(), hasIt)), hasIt);
+  }
+
+  /// Deletes the row that a lockable version has left, if no device has the version.
+  public void deleteStrandedRow(Place object, VersionId version, Timestamp at) throws ReplicaFault {
+    paid(
+        object,
+        1,
+        () -> {
+          stranded.delete(object.path(), object.policy(), version, at, ids.next());
+          return true;
+        });
   }
 
   private Target target(Place object, DeviceChange change) {

@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.BackendAnswer;
+import org.martlet.clusterclient.object.Refusal;
+import org.martlet.clusterclient.object.StrandedRows;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -44,6 +46,7 @@ public final class ObjectVersions {
   private final PlainObjects objects;
   private final ObjectWriter writer;
   private final VersionLocks locks;
+  private final StrandedRows stranded;
   private final ScopeKeys keys;
   private final ReferenceCheck references;
 
@@ -52,12 +55,14 @@ public final class ObjectVersions {
       PlainObjects objects,
       ObjectWriter writer,
       VersionLocks locks,
+      StrandedRows stranded,
       ScopeKeys keys,
       ReferenceCheck references) {
     this.access = access;
     this.objects = objects;
     this.writer = writer;
     this.locks = locks;
+    this.stranded = stranded;
     this.keys = keys;
     this.references = references;
   }
@@ -130,12 +135,35 @@ public final class ObjectVersions {
     VersionId id = access.sourceOf(container).bring(caller, object, id(version));
     boolean isMarker = false;
     if (id.isLockable()) {
-      locks.remove(target, id, bypass && VersionLocks.mayBypass(caller, object, container));
+      removeLockable(
+          caller, target, id, bypass && VersionLocks.mayBypass(caller, object, container));
     } else {
       isMarker = writer.deleteVersion(target, id).marker().isPresent();
     }
     access.afterChange(target);
     return isMarker;
+  }
+
+  private void removeLockable(Caller caller, ObjectTarget target, VersionId id, boolean bypass)
+      throws InterruptedException {
+    try {
+      locks.remove(target, id, bypass);
+    } catch (Failure failure) {
+      if (failure.kind() == Failure.Kind.MISSING) {
+        deleteRow(caller, target, id);
+      }
+      throw failure;
+    }
+  }
+
+  private void deleteRow(Caller caller, ObjectTarget target, VersionId id)
+      throws InterruptedException {
+    try {
+      stranded.delete(
+          target.path(), target.policy(), id, Timestamp.of(caller.at()), caller.transactionId());
+    } catch (Refusal refusal) {
+      throw Failure.of(refusal);
+    }
   }
 
   /// Makes an older version the current one.

@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
@@ -253,6 +256,15 @@ public final class Machine {
 
   public Cluster cluster() {
     return process.cluster();
+  }
+
+  /// A client of the storage servers, as this machine's proxy has one.
+  public StorageCluster storage() {
+    BackendConfig config = BackendConfig.defaults();
+    ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock());
+    return cluster()
+        .view(clock())
+        .client(process.runtime().client(), config, limiter, (node, policy, hash) -> {}, clock());
   }
 
   public NodeClient nodes() {
