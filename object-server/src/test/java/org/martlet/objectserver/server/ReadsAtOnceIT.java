@@ -45,6 +45,8 @@ class ReadsAtOnceIT {
         for (int i = 0; i < CLIENTS; i++) {
           answers.add(clients.submit(() -> node.send("GET", "/a/c/o")));
         }
+        // A read still counts as waiting while its thread starts.
+        Waiting.await("the expected reads to hang", () -> hung.matches() >= reads);
         Waiting.await(
             "all reads to hang or wait",
             () -> hung.matches() + node.server.devices().get("sda").lane().depth() >= CLIENTS);
