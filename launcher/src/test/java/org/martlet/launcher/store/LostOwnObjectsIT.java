@@ -184,11 +184,14 @@ class LostOwnObjectsIT {
   @Test
   void statusCountsOnlyTheLossesThatItCannotName() throws IOException {
     site.fsck();
+    // Until it is forgotten, the promise for the check's last write is a record of the same name.
+    site.live(Duration.ofDays(12));
     world.awaitQuiet();
     assertThat(OpenSite.damage(site.disks().getFirst(), "/.fsck/")).isPositive();
     assertThat(OpenSite.damage(site.disks().getFirst(), "/AUTH_main/files/a")).isPositive();
 
-    site.live(Duration.ofDays(14));
+    site.live(Duration.ofDays(12));
+    site.runServices();
 
     assertThat(site.site.first().status().repairs().getFirst().lost()).isEqualTo(2);
     assertThat(site.complaints()).anyMatch(line -> line.startsWith("OBJECTS_LOST 1 damaged"));
