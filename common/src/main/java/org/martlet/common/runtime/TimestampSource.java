@@ -61,13 +61,18 @@ public final class TimestampSource {
   }
 
   /// Until the clock has caught up, dates go on at half its speed, from a new second. If they stood
-  /// still, `If-Modified-Since` would miss an overwrite.
+  /// still, `If-Modified-Since` would miss an overwrite. A leap of the clock is no time that
+  // passes.
   private long stride(long ticks) {
     long second = Timestamp.TICKS_PER_SECOND;
-    if (lastReading - ticks > second) {
+    long passed = ticks - lastReading;
+    if (ticks > last) {
+      return 1;
+    }
+    if (passed < -second || passed > LEAP_TICKS) {
       return second;
     }
-    return last - lastReading > second ? Math.max(1, (ticks - lastReading) / 2) : 1;
+    return last - lastReading > second ? Math.max(1, passed / 2) : 1;
   }
 
   private long forward(long atLeast) {

@@ -52,6 +52,16 @@ class TimestampSourceTest {
   }
 
   @Example
+  void issuesThePresentAsSoonAsAClockThatWasSetBackIsRightAgain() {
+    source.next();
+    clock.set(clock.instant().minusSeconds(240));
+    source.next();
+    clock.set(clock.instant().plusSeconds(242));
+
+    assertThat(source.next()).isEqualTo(now());
+  }
+
+  @Example
   void followsAClockThatWasFarAhead() {
     clock.advance(Duration.ofDays(365));
     source.next();

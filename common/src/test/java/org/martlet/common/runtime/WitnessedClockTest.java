@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Ticker;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WitnessedClockTest {
@@ -74,6 +75,19 @@ class WitnessedClockTest {
     assertThat(lag()).isZero();
     machine.step(WitnessedClock.LEAP);
     assertThat(lag()).isZero();
+  }
+
+  @Test
+  void aClockThatComesBackFromThePastDatesNothingInTheFuture() {
+    TimestampSource timestamps = new TimestampSource(clock);
+    timestamps.next();
+
+    for (Duration behind :
+        List.of(MONTH, DAY, MONTH, Duration.ofSeconds(1), MONTH, Duration.ZERO)) {
+      machine.wall = START.minus(behind);
+
+      assertThat(timestamps.next().toInstant()).isBetween(START, START.plusSeconds(10));
+    }
   }
 
   @Test
