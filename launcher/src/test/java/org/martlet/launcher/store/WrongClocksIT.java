@@ -249,6 +249,68 @@ class WrongClocksIT {
         .isEqualTo(304);
   }
 
+  /// The object keeps the date of the one that it replaces, which is after its own expiry.
+  private Call openWithAnExpiringObjectInTheFuture() throws IOException {
+    open("3x1");
+    skew(YEAR);
+    site.must(Call.s3("PUT", "/files/late").document("old"));
+    skew(Duration.ZERO);
+    site.must(Call.swift("PUT", "/files/late").with("X-Delete-After", 86_400).document("new"));
+    return Call.swift("GET", "/files/late");
+  }
+
+  @Test
+  void aDateInTheFutureExpiresNothingForAPost() throws IOException {
+    Call get = openWithAnExpiringObjectInTheFuture();
+
+    assertThat(site.send(Call.swift("POST", "/files/late")).status()).isEqualTo(202);
+
+    site.live(Duration.ofDays(3));
+    assertThat(site.must(get).text()).isEqualTo("new");
+  }
+
+  @Test
+  void aDateInTheFutureExpiresNothingForACondition() throws IOException {
+    Call get = openWithAnExpiringObjectInTheFuture();
+
+    for (Call put : List.of(Call.s3("PUT", "/files/late"), Call.swift("PUT", "/files/late"))) {
+      assertThat(site.send(put.with("If-None-Match", "*")).status()).isEqualTo(412);
+    }
+
+    assertThat(site.must(get).text()).isEqualTo("new");
+  }
+
+  @Test
+  void aDateInTheFutureExpiresNothingForADelete() throws IOException {
+    Call get = openWithAnExpiringObjectInTheFuture();
+
+    assertThat(site.send(Call.swift("DELETE", "/files/late")).status()).isEqualTo(204);
+
+    assertThat(site.send(get).status()).isEqualTo(404);
+  }
+
+  @Test
+  void aDateInTheFutureEndsNoLock() throws IOException {
+    open("3x1");
+    skew(YEAR);
+    site.must(Call.s3("PUT", "/vault/ruled").document("late"));
+
+    skew(Duration.ZERO);
+
+    assertNothingGoes();
+  }
+
+  @Test
+  void anObjectWithADateInTheFutureExpiresInTime() throws IOException {
+    Call get = openWithAnExpiringObjectInTheFuture();
+
+    site.live(Duration.ofDays(3));
+
+    assertThat(site.send(get).status()).isEqualTo(404);
+    assertThat(site.send(Call.swift("POST", "/files/late")).status()).isEqualTo(404);
+    assertThat(listed()).doesNotContain("late");
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {365, -90})
   void oneWrongClockFailsNoRequestAtTheOthers(int days) throws IOException {

@@ -1,5 +1,6 @@
 package org.martlet.objectserver.server.object;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.disk.SpaceUse;
@@ -21,6 +22,7 @@ import org.martlet.common.protocol.DeviceCommand.Rewrite;
 import org.martlet.common.protocol.DeviceCommand.SetRegisters;
 import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectState;
@@ -30,7 +32,9 @@ import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 
 /// A request to change one object, with its decoded command.
-record ChangeCall(ObjectCall object, DeviceChange change) {
+///
+/// @param arrived by this server's clock
+record ChangeCall(ObjectCall object, DeviceChange change, Instant arrived) {
   Device device() {
     return object.device();
   }
@@ -48,9 +52,16 @@ record ChangeCall(ObjectCall object, DeviceChange change) {
     return change.at();
   }
 
+  /// The moment at which the change asks whether an object has expired: its own clock, unless that
+  /// is later than any server's. Then it only exceeds a date that a wrong clock has given the name.
+  Timestamp expiryTime() {
+    boolean isInFuture = timestamp().toInstant().isAfter(arrived.plus(WitnessedClock.LEAP));
+    return isInFuture ? Timestamp.of(arrived) : timestamp();
+  }
+
   /// The same about another record of the object.
   ChangeCall with(ObjectKey other) {
-    return other.equals(key()) ? this : new ChangeCall(object.with(other), change);
+    return other.equals(key()) ? this : new ChangeCall(object.with(other), change, arrived);
   }
 
   /// The same about the record of a version.

@@ -29,6 +29,7 @@ public final class ChangeHandler {
   private final ClaimHandler claims;
   private final LockHandler locks;
   private final IntentHandler intents;
+  private final InstantSource clock;
 
   public ChangeHandler(
       BodyBudget budget,
@@ -39,6 +40,7 @@ public final class ChangeHandler {
       InstantSource clock,
       IntentHandler intents) {
     this.intents = intents;
+    this.clock = clock;
     this.listings = listings;
     this.puts = new PutHandler(budget, buffers, listings, primaries, gate, clock);
     this.posts = new PostHandler(listings);
@@ -49,7 +51,7 @@ public final class ChangeHandler {
 
   public CompletableFuture<Response> change(ObjectCall object) {
     DeviceChange change = CommandCodec.decode(object.server().request().method(), object.headers());
-    ChangeCall call = new ChangeCall(object, change);
+    ChangeCall call = new ChangeCall(object, change, clock.instant());
     return intents
         .around(call, () -> run(call))
         .exceptionally(Answers::of)

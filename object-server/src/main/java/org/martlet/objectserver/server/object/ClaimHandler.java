@@ -189,7 +189,7 @@ final class ClaimHandler {
         record -> {
           headers.set(BackendHeaders.OBJECT_VERSION, VersionKeys.version(record.key()).toString());
           headers.set(BackendHeaders.STORED_TIMESTAMP, record.state().clocks().newest().internal());
-          if (Expiry.isShown(record.state(), call.timestamp())) {
+          if (Expiry.isShown(record.state(), call.expiryTime())) {
             ObjectHeaders.show(record.state(), headers);
           }
         });

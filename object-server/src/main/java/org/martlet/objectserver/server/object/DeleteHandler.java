@@ -102,7 +102,10 @@ final class DeleteHandler {
     Timestamp timestamp = call.timestamp();
     ObjectKey current = call.device().store().current(call.key());
     boolean shown =
-        call.with(current).stored().map(state -> Expiry.isShown(state, timestamp)).orElse(false);
+        call.with(current)
+            .stored()
+            .map(state -> Expiry.isShown(state, call.expiryTime()))
+            .orElse(false);
     Mutation deletion =
         new Mutation.Delete(
             new ObjectRecord(key, call.path(), ObjectState.marker(timestamp, metadata)),
@@ -179,7 +182,7 @@ final class DeleteHandler {
     boolean shown =
         isMarker
             || (stored.isPresent()
-                && (ifDeleteAt.isPresent() || Expiry.isKept(stored.get(), timestamp)));
+                && (ifDeleteAt.isPresent() || Expiry.isKept(stored.get(), call.expiryTime())));
     return new Deletion(call.key(), shown, false, isMarker, call.submit(guard, tombstone));
   }
 

@@ -69,7 +69,8 @@ final class PostHandler {
         call.change().opensExpired()
             ? Precondition.NONE
             : current ->
-                current.isEmpty() || !Expiry.hasPassed(current.get().record().state(), timestamp);
+                current.isEmpty()
+                    || !Expiry.hasPassed(current.get().record().state(), call.expiryTime());
     AtomicBoolean unseals = new AtomicBoolean();
     Precondition condition =
         current -> {

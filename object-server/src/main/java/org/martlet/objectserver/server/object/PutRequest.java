@@ -94,7 +94,7 @@ record PutRequest(
 
   /// Whether If-None-Match allows this body to replace that object.
   private boolean isWanted(ObjectState stored) {
-    return !Expiry.isShown(stored, timestamp())
+    return !Expiry.isShown(stored, call.expiryTime())
         || !Conditions.namesWeakly(put.ifNoneMatch().orElse(""), Forms.shownEtag(stored.data()));
   }
 
