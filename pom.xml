@@ -57,10 +57,10 @@
     <jackson.version>3.3.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <pickle.version>1.5</pickle.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <unboundid.version>7.0.7</unboundid.version>
     <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and there is no WebJar of a later release. Also in ConsoleSite. -->
     <preact.version>10.26.4</preact.version>
@@ -74,13 +74,14 @@
     <assertj.version>3.27.7</assertj.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jclouds.version>2.7.0</jclouds.version>
     <selenium.version>4.55.0</selenium.version>
-    <axe.version>4.11.1</axe.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <axe.version>4.14.1</axe.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- Spotless cannot run 1.37, and 2.0 has another style, which would rewrite a thousand files. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
@@ -274,7 +275,7 @@
       <dependency>
         <groupId>io.minio</groupId>
         <artifactId>minio-admin</artifactId>
-        <version>8.5.17</version>
+        <version>8.6.0</version>
         <exclusions>
           <exclusion>
             <!-- Jackson 3 brings a later one. -->
@@ -282,6 +283,12 @@
             <artifactId>jackson-annotations</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <!-- MinIO's library names okhttp, whose jar is empty for Maven. -->
+        <groupId>com.squareup.okhttp3</groupId>
+        <artifactId>okhttp-jvm</artifactId>
+        <version>5.5.1</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
@@ -423,19 +430,19 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -447,11 +454,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
@@ -466,7 +473,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
@@ -489,36 +496,42 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <!-- Later ones do not start on Maven 3.8, and then name the wrong version to install. -->
+        <version>3.7.0</version>
         <dependencies>
           <dependency>
             <groupId>de.skuzzle.enforcer</groupId>
             <artifactId>restrict-imports-enforcer-rule</artifactId>
-            <version>3.0.0</version>
+            <version>3.0.2</version>
           </dependency>
         </dependencies>
         <executions>
+          <execution>
+            <id>tools-are-recent</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Martlet needs Maven 3.10 or later, but this is Maven ${maven.version}. Get it from https://maven.apache.org</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Martlet needs a JDK 25 or later, but Maven runs on Java ${java.version}. Set JAVA_HOME to such a JDK</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
           <execution>
             <id>native-dependencies-stay-in-their-package</id>
             <phase>${checks.phase}</phase>
@@ -561,11 +574,13 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
+              <!-- It would fill the paragraphs and lists of /// comments anew. -->
+              <formatJavadoc>false</formatJavadoc>
             </googleJavaFormat>
             <removeUnusedImports/>
           </java>
@@ -680,6 +695,7 @@
                    garbage half of the time: these flags halve what a build costs. So does .mvn/jvm.config for Maven. -->
               <configuration>
                 <fork>true</fork>
+                <executable>${java.home}/bin/javac</executable>
                 <showWarnings>true</showWarnings>
                 <annotationProcessorPaths>
                   <path>
@@ -698,7 +714,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NonFinalStaticField:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -XepExcludedPaths:${errorprone.excluded}</arg>
+                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NonFinalStaticField:ERROR -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EffectivelyPrivate:OFF -Xep:MixedMutabilityReturnType:OFF -XepExcludedPaths:${errorprone.excluded}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -835,16 +851,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The formatter that can run depends on the JDK that runs Maven, not on the toolchain. -->
-      <id>formatter-for-newer-jdks</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <google-java-format.version>1.33.0</google-java-format.version>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -20,5 +20,5 @@ updates:
     directory: /console
     schedule: {interval: monthly}
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/build-tools]
     schedule: {interval: monthly}

@@ -2,7 +2,7 @@
 # It is built from source, and needs only Docker on the host, without BuildKit. The first stage has the libraries in a
 # separate layer, which Docker reuses until a pom.xml changes.
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /martlet
 COPY pom.xml ./
 COPY bench/pom.xml bench/

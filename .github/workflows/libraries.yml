@@ -19,10 +19,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/build-tools
       - name: Write the bill of materials
         run: ./martlet notices target/notices
       # Advisories know the console's libraries by their names in npm, not by those of their jars.

@@ -50,10 +50,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/build-tools
       - uses: azure/setup-helm@v4
       - run: packaging/release "$VERSION" --image "$IMAGE" --to "$RUNNER_TEMP/release"
       - uses: actions/upload-artifact@v4

@@ -28,19 +28,16 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl default-jdk-headless git maven python3
+          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl git python3
       - uses: actions/checkout@v4
         with:
           # The upgrade tests build earlier commits.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/build-tools
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
       - name: Test
         # Shorter than the job, so that the reports are uploaded.
@@ -48,9 +45,10 @@ jobs:
         env:
           SUITE: ${{ inputs.suite }}
         run: |
-          cp -RH "$JAVA_HOME" /usr/lib/jvm/temurin-25
-          # Java takes the home from the user's entry, and Hadoop needs the older JDK.
-          export HOME=/root JAVA_HOME=/usr/lib/jvm/default-java
+          # Some tests start Martlet without JAVA_HOME.
+          mkdir -p /usr/lib/jvm && cp -RH "$JAVA_HOME" /usr/lib/jvm/temurin-25
+          # Java takes the home from the user's entry.
+          export HOME=/root JAVA_HOME=/usr/lib/jvm/temurin-25
           git config --global --add safe.directory "$PWD"
           .ci/run ${SUITE:+"$SUITE"}
       - uses: actions/upload-artifact@v4

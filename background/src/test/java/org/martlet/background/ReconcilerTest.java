@@ -61,6 +61,7 @@ class ReconcilerTest {
   private FakeCluster cluster;
   private FakeListings listings;
   private int settled;
+
   /// What devices have of a body that lies apart from its record.
   private Optional<byte[]> fragment = Optional.empty();
 

@@ -43,6 +43,7 @@ final class NodeCluster extends Cluster<RoleMachine> {
 
   /// The tables of `cluster.toml`, and the rings that they need beside `object`.
   private String policies = "";
+
   private List<String> policyRings = List.of();
 
   private NodeCluster(Path root, int nodes, boolean named, Map<String, String> environment)

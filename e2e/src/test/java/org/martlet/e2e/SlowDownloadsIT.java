@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SlowDownloadsIT {
   /// The proxy's memory is enough for this many with short reads, but not with long ones.
   private static final int CLIENTS = 110;
+
   private static final String MEMORY = "-XX:MaxDirectMemorySize=64m -XX:ActiveProcessorCount=2";
 
   /// More than the kernel keeps for a connection.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.martlet.common.config.ConfigTable;
 
-/// One table `rule` of a provider: subjects with these claims get this account, groups and
+/// One table of a provider's rules: subjects with these claims get this account, groups and
 /// policies. Nothing is copied from a claim, so no claim gives a right that a rule does not name.
 ///
 /// @param claims each claim must have a value that matches; a `*` at either end matches any text

@@ -28,6 +28,7 @@ final class VaultRenewal implements Runnable {
   private @Nullable Secret renewed;
   private @Nullable Secret warnedOf;
   private Instant due = Instant.MIN;
+
   /// Why the last attempt has failed; null if it has not.
   private @Nullable String failure;
 

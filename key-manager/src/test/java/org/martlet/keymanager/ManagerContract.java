@@ -32,6 +32,7 @@ abstract class ManagerContract<M extends TestManager> {
   Path files;
   M server;
   KeyManager manager;
+
   /// No test changes it.
   String key;
 

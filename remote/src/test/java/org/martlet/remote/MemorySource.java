@@ -30,8 +30,10 @@ public final class MemorySource implements Source {
   private final NavigableMap<String, Bucket> buckets =
       new ConcurrentSkipListMap<>(RowNames::compare);
   public final Map<MinioExport, byte[]> exports = new ConcurrentHashMap<>();
+
   /// Counts listings, descriptions and downloads.
   public final AtomicInteger requests = new AtomicInteger();
+
   public volatile boolean isMinio;
   public volatile Hook beforeRequest = () -> {};
 
@@ -55,8 +57,10 @@ public final class MemorySource implements Source {
   public static final class Stored {
     public String id;
     public Instant modified;
+
     /// Null for a delete marker.
     public byte[] body;
+
     public String etag = "";
     public Map<String, String> headers = Map.of("content-type", "application/octet-stream");
     public Map<String, String> metadata = Map.of();

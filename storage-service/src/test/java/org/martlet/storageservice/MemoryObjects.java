@@ -37,8 +37,10 @@ public final class MemoryObjects implements Objects {
   public record Kept(Headers attributes, byte[] bytes) {}
 
   public final Map<ObjectPath, Kept> all = new ConcurrentHashMap<>();
+
   /// Versions by their names; they are not in [#all].
   public final Map<String, Kept> versions = new ConcurrentHashMap<>();
+
   public final Queue<ObjectPath> read = new ConcurrentLinkedQueue<>();
   public final Map<ObjectPath, Failure.Kind> refused = new ConcurrentHashMap<>();
 

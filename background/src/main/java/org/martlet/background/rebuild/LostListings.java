@@ -20,6 +20,7 @@ import org.martlet.common.ring.RingHolder;
 record LostListings(RingHolder ring, Map<String, RebuildState> states) {
   /// Servers of earlier releases know no losses.
   private static final RebuildState OLDER = new RebuildState("", false, 0);
+
   private static final RebuildState SILENT = new RebuildState("", true, 0);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 

@@ -26,6 +26,7 @@ final class FragmentSink {
 
   /// The nanoseconds for which it has kept the others waiting.
   private long lag;
+
   private volatile boolean isFull;
 
   /// @param queue the body of the call

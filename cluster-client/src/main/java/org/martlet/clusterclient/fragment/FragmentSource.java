@@ -46,6 +46,7 @@ final class FragmentSource {
 
   /// Whether it has outlasted a stripe, and so may have waited for the client.
   private boolean hasWaited;
+
   private boolean deservesRetry;
 
   FragmentSource(BodyRead read, int slot, Whereabouts.Place place, Span span, Executor events) {

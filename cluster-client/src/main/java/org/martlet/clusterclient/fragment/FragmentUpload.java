@@ -53,6 +53,7 @@ public final class FragmentUpload implements AutoCloseable {
 
   /// Each fragment on its primary, by the ring at the beginning.
   private final List<Holder> homes;
+
   /// Required only with `fragments_survive_zones`; otherwise it is worth a short wait.
   private final FragmentQuorum acrossZones;
 
@@ -67,6 +68,7 @@ public final class FragmentUpload implements AutoCloseable {
 
   /// Until when to wait for the devices that were not needed.
   private long graceEnd;
+
   private boolean isDurable;
 
   FragmentUpload(

@@ -58,6 +58,7 @@ public final class FragmentsBody implements Body {
 
   /// Of the bytes before it, if the whole body is read.
   private long crc;
+
   private long reach = LONGEST_REACH;
   private @Nullable ReadPlan plan;
   private @Nullable Demand demand;
@@ -69,6 +70,7 @@ public final class FragmentsBody implements Body {
 
   /// When the consumer last asked or got something, or more devices were last asked for it.
   private long since;
+
   private @Nullable Future<?> alarm;
   private long alarmAt;
 

@@ -32,6 +32,7 @@ final class Whereabouts {
 
   /// By slot, the best first. A place stays while it is being read.
   private final List<Deque<Place>> places = new ArrayList<>();
+
   private int searchesLeft = SEARCHES;
   private Set<BackendNode> unanswered = new HashSet<>();
   private long searchEnd;

@@ -38,6 +38,7 @@ import org.martlet.common.ring.RingHolder;
 public final class Devices {
   /// The most bytes of any answer.
   public static final int MAX_ANSWER = UpdateBatch.MAX_BYTES;
+
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final StorageCluster cluster;

@@ -89,10 +89,12 @@ final class SimulatedDevices implements HttpClient, Topology {
 
     /// It closes a response that nobody has read for so long.
     Duration patience = Duration.ofMinutes(1);
+
     Runnable beforeLook = () -> {};
 
     /// How many fragments it takes.
     int room = Integer.MAX_VALUE;
+
     private boolean isForGood;
 
     void fails(Fault how, int offset) {

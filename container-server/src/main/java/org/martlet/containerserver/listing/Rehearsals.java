@@ -31,6 +31,7 @@ final class Rehearsals {
   private static final long SMALL_ROWS = 10_000;
 
   private static final long SMALL_BYTES = 1 << 20;
+
   /// A listing is warm after so many rows without a wait.
   static final int WARM_ROWS = 256;
 

@@ -93,6 +93,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   /// One for each device: no device has two passes at a time, and one that hangs does not hold up
   /// the others.
   private final Map<String, Chore> reporting = new ConcurrentHashMap<>();
+
   private volatile Runnable lossListener = () -> {};
 
   /// Begins without devices.

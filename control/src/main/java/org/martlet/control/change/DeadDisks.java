@@ -71,6 +71,7 @@ public final class DeadDisks implements ListedJob {
 
   /// By disk, when it was first seen dead.
   private final Map<String, Long> deadSince = new LinkedHashMap<>();
+
   private Optional<Rollout> latest = Optional.empty();
   private CompletableFuture<?> moving = CompletableFuture.completedFuture(null);
   private int looksToWait;

@@ -66,6 +66,7 @@ public final class Cluster {
 
   /// Proxies keep previous rings until every server has noted the end of the move.
   private static final Duration WHILE_MOVING = Duration.ofMillis(250);
+
   private static final Duration AT_REST = Duration.ofSeconds(1);
 
   private final ClusterConfig config;

@@ -23,6 +23,7 @@ public final class PartPowers {
   /// Upper bounds of what the stored record takes for a replica of a partition, or for the time of
   /// its last move; for a disk; and for a disk in a ring.
   private static final int ENTRY_BYTES = 3;
+
   private static final int DISK_BYTES = 200;
   private static final int DEVICE_BYTES = 100;
 

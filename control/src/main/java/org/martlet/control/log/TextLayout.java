@@ -23,6 +23,7 @@ final class TextLayout extends LayoutBase<ILoggingEvent> {
 
   /// The names of loggers that are not classes are not abbreviated, because people search for them.
   private static final String WHOLE = "martlet.";
+
   private static final int LEVEL_LENGTH = 5;
 
   /// Enough for time, level, thread and logger.

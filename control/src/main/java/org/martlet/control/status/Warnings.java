@@ -16,6 +16,7 @@ import org.martlet.control.status.ClusterStatus.Warning;
 /// from causes to effects.
 public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, Instant now) {
   private static final int NAMED_LOSSES = 20;
+
   /// What warnings call the machine on which the survey runs.
   static final String HERE = "this machine";
 

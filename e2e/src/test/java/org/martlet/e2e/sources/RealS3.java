@@ -14,6 +14,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 public abstract class RealS3 extends RealStore {
   /// Both have the form that Garage demands.
   public static final String ACCESS_KEY = "GK0123456789abcdef01234567";
+
   public static final String SECRET = "0123456789abcdef".repeat(4);
 
   final String region;

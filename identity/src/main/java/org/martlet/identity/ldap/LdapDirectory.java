@@ -52,6 +52,7 @@ public final class LdapDirectory implements Provider {
 
   /// The server that responded last.
   private volatile int preferred;
+
   private @Nullable SSLContext tls;
 
   private interface Exchange<T> {

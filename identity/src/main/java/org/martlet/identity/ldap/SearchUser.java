@@ -27,6 +27,7 @@ final class SearchUser {
 
   /// By server, so that a silent one does not hold up the others.
   private final Map<String, ReentrantLock> turns = new ConcurrentHashMap<>();
+
   private volatile Instant accepted = Instant.EPOCH;
 
   SearchUser(LdapServers servers, InstantSource clock) {

@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class FakeIssuer implements TestIssuer {
   /// The discovery document, and the content of the JWKS.
   final Map<String, Object> discovery = new ConcurrentHashMap<>();
+
   final List<Object> keys = new CopyOnWriteArrayList<>();
 
   /// Claims that replace those of ID tokens.
@@ -42,6 +43,7 @@ public final class FakeIssuer implements TestIssuer {
 
   /// Further claims at UserInfo, for those who sign on.
   public final Map<String, Object> atUserInfo = new ConcurrentHashMap<>();
+
   public volatile UserInfoFault userInfoFault = UserInfoFault.NONE;
   public volatile boolean renewsIdTokens = true;
   volatile boolean signsUserInfo;
@@ -54,6 +56,7 @@ public final class FakeIssuer implements TestIssuer {
 
   /// Authorization requests by their codes and refresh tokens, which work once.
   private final Map<String, QueryString> grants = new ConcurrentHashMap<>();
+
   private final Map<String, Map<String, Object>> accessTokens = new ConcurrentHashMap<>();
   private volatile boolean isThin;
   private volatile JWK key;

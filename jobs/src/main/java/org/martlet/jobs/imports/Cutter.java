@@ -14,6 +14,7 @@ import org.martlet.storageservice.container.Failure;
 final class Cutter implements Run.Work<ImportJob>, SourceWalk.Visitor {
   /// In objects, as [#effort] counts them.
   private static final long LEAST = 990;
+
   private static final long MOST = 50_000;
   private static final long BUCKET = 20;
 

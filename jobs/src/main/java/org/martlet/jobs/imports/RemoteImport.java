@@ -21,6 +21,7 @@ public final class RemoteImport {
 
   /// Each change of a bucket waits for its leases.
   private static final int AT_ONCE = 50;
+
   private static final int RANGES_PER_PAGE = 8;
 
   private final ImportStore store;

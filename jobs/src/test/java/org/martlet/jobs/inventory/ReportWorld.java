@@ -56,6 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// work, and may end it there.
 final class ReportWorld {
   static final ObjectPath BUCKET = ObjectPath.container("AUTH_a", "photos");
+
   /// So long that no heartbeat comes between the steps of a test.
   static final Duration BEAT = Duration.ofMinutes(10);
 

@@ -74,8 +74,10 @@ class CodingStoreIT extends LayersCase {
   private static final int SMALLEST = 100_000;
   private static final byte[] BODY = content(LARGEST - 1);
   private final List<String> requests = new CopyOnWriteArrayList<>();
+
   /// With the number of requests to devices before the first report.
   private final Map<ObjectPath, Integer> misplaced = new HashMap<>();
+
   private final FragmentCounts counts = new FragmentCounts();
   private volatile String refused = "";
   private int format = 3;

@@ -72,6 +72,7 @@ abstract class ServiceCase extends NodeCase {
 
   /// The object `c/o` in an account of the test's own.
   Place object;
+
   Place bucket;
   private int accounts;
 

@@ -73,8 +73,10 @@ public final class RequestContext {
   private @Nullable ObjectPath path;
   private @Nullable VersionId version;
   private @Nullable Principal principal;
+
   /// Denies everything until an authentication filter has set another one.
   private Authorizer authorizer = (who, effect, container, facts) -> Verdict.Rule.NOTHING.verdict();
+
   private @Nullable KeyScope grant;
   private boolean secure;
   private String tlsVersion = "";

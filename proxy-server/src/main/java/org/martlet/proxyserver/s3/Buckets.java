@@ -38,6 +38,7 @@ import org.martlet.storageservice.policy.ConditionKey;
 final class Buckets {
   /// Each part between dots begins and ends as the whole does: names may become host names.
   private static final Pattern REGION_NAME = Pattern.compile("[A-Za-z0-9-]{1,64}");
+
   private static final String STORAGE_POLICY = "X-Storage-Policy";
   private static final String LOCATION = "LocationConstraint";
   private static final String REGION = "x-amz-bucket-region";

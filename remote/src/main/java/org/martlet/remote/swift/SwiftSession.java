@@ -22,6 +22,7 @@ import org.martlet.remote.wire.SourceHttp;
 final class SwiftSession {
   /// After a failed log-in. Otherwise each waiting request would try in turn.
   private static final Duration PAUSE = Duration.ofSeconds(2);
+
   private static final Duration LONGEST = Duration.ofHours(1);
 
   private final Login login;

@@ -142,16 +142,19 @@ public record HandoverSummary(
     for (Endpoint server : devices.keySet()) {
       char letter = servers.charAt(index++);
       Set<String> all = devices.get(server);
-      if (letter == COMPLETE || letter == SETTLED) {
-        reports.put(
-            server,
-            new Report(of.version(), all, Set.of(), former, letter == COMPLETE, Set.of(), told));
-      } else if (letter == OTHER_RING) {
-        reports.put(server, new Report(-1, Set.of(), all, Set.of(), false));
-      } else if (letter == DELIVERED || letter == MOVING) {
-        Set<String> delivered = letter == DELIVERED ? all : Set.of();
-        reports.put(
-            server, new Report(of.version(), Set.of(), all, former, false, delivered, told));
+      switch (letter) {
+        case COMPLETE, SETTLED ->
+            reports.put(
+                server,
+                new Report(
+                    of.version(), all, Set.of(), former, letter == COMPLETE, Set.of(), told));
+        case OTHER_RING -> reports.put(server, new Report(-1, Set.of(), all, Set.of(), false));
+        case DELIVERED, MOVING -> {
+          Set<String> delivered = letter == DELIVERED ? all : Set.of();
+          reports.put(
+              server, new Report(of.version(), Set.of(), all, former, false, delivered, told));
+        }
+        default -> {}
       }
     }
     Iterables.concat(told, awaited)

@@ -40,14 +40,17 @@ final class Merge {
 
   /// All known names from the last one that was asked about, up to `knownUntil`.
   private final Map<String, KnownName> known = new HashMap<>();
+
   private String knownUntil = "";
 
   /// This cluster's rows go on after this name and version.
   private String name;
+
   private String version = "";
 
   /// Most listings end with their first pages, so those are no longer than needed.
   private int size;
+
   private boolean isFull;
 
   /// Whether the source has had something to add since this was last cleared.

@@ -30,6 +30,7 @@ public record Inflows(Containers containers, Holds holds) {
 
   /// These bound the holds that a source can cause.
   private static final Duration LEAST_STEP = Duration.ofHours(1);
+
   private static final Duration LONGEST_WALK = Duration.ofDays(365);
   private static final Duration LONGEST_UPSTREAM = Duration.ofDays(100);
 

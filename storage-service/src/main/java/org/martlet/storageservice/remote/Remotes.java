@@ -38,6 +38,7 @@ public final class Remotes {
 
   /// After this time, every process follows a change.
   static final Duration RECHECK = Duration.ofSeconds(5);
+
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,62}");
 
   private final SmallObjects objects;

@@ -23,6 +23,7 @@ import org.martlet.storageservice.scope.ScopeKey;
 final class Ciphers {
   /// The first four bytes of a nonce, so that one key can seal different things.
   static final int FRAME = 0;
+
   static final int ATTRIBUTES = 1;
 
   /// After so many bytes, the process is taken to encrypt a lot.

@@ -59,6 +59,7 @@ class EveryCrashPointTest {
           "NPRG", // a note of what was replaced
           "JIPRG", // events of changes that later ones replaced
           "ZRZRG"); // fragments of a body, and of one that it took the place of
+
   /// Fragments are written, dropped, found damaged and moved by compaction.
   private static final List<String> OF_FRAGMENTS =
       List.of("Zz", "Zf", "Zx", "Zzff", "Zzfx", "ZzRfRGK", "ZOzRGK");

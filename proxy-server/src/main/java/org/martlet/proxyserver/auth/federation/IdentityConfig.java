@@ -18,6 +18,7 @@ public record IdentityConfig(
     List<OidcConfig> oidc, List<LdapConfig> ldap, Duration tokenLife, Duration maxKeyLife) {
   /// Amazon's limit.
   public static final Duration MIN_KEY_LIFE = Duration.ofMinutes(15);
+
   private static final Duration YEAR = Duration.ofDays(365);
 
   public IdentityConfig {

@@ -36,6 +36,7 @@ import org.martlet.storageservice.seal.SealingKeys;
 public final class IdentityPolicies {
   public static final String CONTAINER = "policies";
   public static final int MAX_BYTES = 1 << 20;
+
   /// Fits into the cache with its default size.
   private static final int MAX_MEMORY = 6 << 20;
 

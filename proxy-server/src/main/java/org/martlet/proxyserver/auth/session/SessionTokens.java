@@ -33,11 +33,13 @@ public final class SessionTokens {
 
   /// The console keeps such a token in a cookie.
   private static final int MAX_WITHOUT_KEY = 3500;
+
   private static final String PREFIX = "MLT1";
   private static final String WITH_STORED_FACTS = "MLT2";
 
   /// The only fact in such a token.
   private static final String STORED = "stored";
+
   private static final int CACHED_BYTES = 32 << 20;
 
   private final SealingKeys keys;

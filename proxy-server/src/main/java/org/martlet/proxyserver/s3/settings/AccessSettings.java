@@ -31,6 +31,7 @@ import org.martlet.storageservice.policy.minio.MinioPolicy;
 /// - Threads: any; blocks.
 public final class AccessSettings {
   private static final String BLOCK = "PublicAccessBlockConfiguration";
+
   /// The four switches of a public access block.
   public static final List<String> BLOCKED =
       List.of("BlockPublicAcls", "IgnorePublicAcls", "BlockPublicPolicy", "RestrictPublicBuckets");

@@ -30,6 +30,7 @@ import tools.jackson.databind.ObjectReader;
 final class ManifestParser {
   /// Reads single entries from the middle of a document.
   private static final String NOT_JSON = "Manifest must be valid JSON.\n";
+
   private static final ObjectReader JSON =
       Json.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 

@@ -21,6 +21,7 @@ record RemoteName(
     implements NameThere {
   /// How many versions a search lists, and how many of them it asks for their stamp.
   private static final int LISTED = 200;
+
   private static final int ASKED = 16;
 
   @Override
