@@ -15,8 +15,8 @@ import { getDocument, putDocument } from './stored.js';
 
 /** @import { Rule, Transition } from './lifecycle-rule.js' */
 /** @import { Bucket } from './stored.js' */
-/** @typedef {{kind: keyof NOUNS, count: number, bytes: number}} Total */
-/** @typedef {{kind: keyof NOUNS, key: string, rule: string, date: string, due: boolean}} Example */
+/** @typedef {{kind: keyof typeof NOUNS, count: number, bytes: number}} Total */
+/** @typedef {{kind: keyof typeof NOUNS, key: string, rule: string, date: string, due: boolean}} Example */
 /** @typedef {{to: string, due: boolean, count: number, bytes: number}} Move */
 /**
  * @typedef {{examined: number, complete: boolean, due: Total[], later: Total[], first: Example[],
