@@ -1,5 +1,6 @@
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -30,11 +31,14 @@ import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
 import org.apache.hadoop.mapreduce.task.JobContextImpl;
 import org.apache.hadoop.mapreduce.task.TaskAttemptContextImpl;
-import org.junit.Assert;
-import org.junit.Assume;
-import org.junit.Test;
-import org.junit.runner.JUnitCore;
-import org.junit.runner.Result;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -111,13 +115,15 @@ public final class S3aContract {
     }
 
     @Override
+    @Test
     public void testRenameDirIntoExistingDir() {
-      Assume.assumeTrue("S3A refuses that", false);
+      Assumptions.abort("S3A refuses that");
     }
 
     @Override
+    @Test
     public void testRenameFileUnderFileSubdir() {
-      Assume.assumeTrue("S3A does that", false);
+      Assumptions.abort("S3A does that");
     }
   }
 
@@ -206,14 +212,14 @@ public final class S3aContract {
       writer.close(context);
       FileSystem files = output.getFileSystem(configuration);
       Path part = new Path(output, "part-r-00000");
-      Assert.assertFalse(files.exists(part));
+      Assertions.assertFalse(files.exists(part));
       committer.commitTask(context);
-      Assert.assertFalse(files.exists(part));
+      Assertions.assertFalse(files.exists(part));
       committer.commitJob(job);
       try (var in = files.open(part)) {
-        Assert.assertEquals("one line\n", new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        Assertions.assertEquals("one line\n", new String(in.readAllBytes(), StandardCharsets.UTF_8));
       }
-      Assert.assertTrue(files.delete(output, true));
+      Assertions.assertTrue(files.delete(output, true));
     }
   }
 
@@ -233,16 +239,20 @@ public final class S3aContract {
         Arrays.stream(S3aContract.class.getDeclaredClasses())
             .filter(type -> java.lang.reflect.Modifier.isPublic(type.getModifiers()))
             .toArray(Class<?>[]::new);
-    Result result = JUnitCore.runClasses(tests);
-    result
-        .getFailures()
-        .forEach(
-            failure -> System.out.println(failure.getTestHeader() + ": " + failure.getMessage()));
+    SummaryGeneratingListener listener = new SummaryGeneratingListener();
+    LauncherFactory.create()
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClasses(tests))
+                .build(),
+            listener);
+    TestExecutionSummary result = listener.getSummary();
+    result.printFailuresTo(new PrintWriter(System.out, true), 5);
     System.out.printf(
         "%d passed, %d failed, %d not for S3A%n",
-        result.getRunCount() - result.getFailureCount() - result.getAssumptionFailureCount(),
-        result.getFailureCount(),
-        result.getAssumptionFailureCount() + result.getIgnoreCount());
-    System.exit(result.wasSuccessful() ? 0 : 1);
+        result.getTestsSucceededCount(),
+        result.getTotalFailureCount(),
+        result.getTestsAbortedCount() + result.getTestsSkippedCount());
+    System.exit(result.getTotalFailureCount() == 0 && result.getTestsSucceededCount() > 0 ? 0 : 1);
   }
 }

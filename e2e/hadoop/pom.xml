@@ -9,9 +9,9 @@
   <description>Hadoop's file system contract through S3A; no part of the build</description>
 
   <properties>
-    <hadoop.version>3.4.2</hadoop.version>
-    <aws.version>2.59.7</aws.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <hadoop.version>3.5.0</hadoop.version>
+    <aws.version>2.61.10</aws.version>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -65,14 +65,19 @@
       <version>${aws.version}</version>
     </dependency>
     <dependency>
-      <groupId>junit</groupId>
-      <artifactId>junit</artifactId>
-      <version>4.13.2</version>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <version>5.14.5</version>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>1.14.5</version>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.12.2</version>
+      <version>3.27.7</version>
     </dependency>
   </dependencies>
 </project>
