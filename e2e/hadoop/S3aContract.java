@@ -243,7 +243,7 @@ public final class S3aContract {
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClasses(tests))
+                .selectors(Arrays.stream(tests).map(DiscoverySelectors::selectClass).toList())
                 .build(),
             listener);
     TestExecutionSummary result = listener.getSummary();
