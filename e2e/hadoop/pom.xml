@@ -77,7 +77,8 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-      <version>3.27.7</version>
+      <!-- Hadoop's tests are compiled against this release, and do not link with later ones. -->
+      <version>3.12.2</version>
     </dependency>
   </dependencies>
 </project>
