@@ -45,6 +45,12 @@
       <version>${hadoop.version}</version>
     </dependency>
     <dependency>
+      <!-- Hadoop's release of it. Otherwise Maven takes an older one, which does not fit its jackson-databind. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>2.18.6</version>
+    </dependency>
+    <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3-transfer-manager</artifactId>
       <version>${aws.version}</version>
