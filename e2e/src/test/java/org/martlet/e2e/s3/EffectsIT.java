@@ -381,6 +381,29 @@ class EffectsIT {
   }
 
   @Test
+  void theActionsForLocksHaveNoVersionId() {
+    lockable();
+    String id = put();
+    Runnable hold =
+        () ->
+            guest.putObjectLegalHold(
+                r -> r.bucket(bucket).key("k").versionId(id).legalHold(h -> h.status("ON")));
+    Runnable look = () -> guest.getObjectLegalHold(r -> r.bucket(bucket).key("k").versionId(id));
+    Runnable read = () -> guest.getObjectAsBytes(r -> r.bucket(bucket).key("k").versionId(id));
+
+    String isNamed = "\"StringEquals\": {\"s3:VersionId\": \"" + id + "\"}";
+    policy(statement("Allow", tenant.guest(), isNamed, "*"));
+    read.run();
+    denied(hold);
+    denied(look);
+
+    policy(statement("Allow", tenant.guest(), "\"Null\": {\"s3:VersionId\": \"true\"}", "*"));
+    denied(read);
+    hold.run();
+    look.run();
+  }
+
+  @Test
   void conditionsSeeTheValuesThatTheOperationUses() throws Exception {
     String first = versioned();
     policy(

@@ -198,8 +198,12 @@ public record ConditionKey(String name, Type type) {
     return TagSource.of(name).filter(source::equals).isPresent();
   }
 
-  /// Whether it is a tag that conditions on this action cannot compare.
-  boolean isTagOfOthers(Action action) {
+  /// Whether conditions on this action cannot compare the value, even if the request has one.
+  boolean isOfOthers(Action action) {
+    if (name.equals("s3:versionid")) {
+      // Without versioning, an action such as GetObject stands in for the one on versions.
+      return !belongsTo(action.onVersion());
+    }
     return TagSource.of(name).filter(source -> !source.belongsTo(action)).isPresent();
   }
 

@@ -95,7 +95,7 @@ public record PolicyRequest(
 
   /// The values that a condition compares, see [ConditionKey#isSet]; none if the request has none.
   List<String> valuesOf(ConditionKey key) {
-    List<String> values = key.isTagOfOthers(action) ? List.of() : facts.all(key.name());
+    List<String> values = key.isOfOthers(action) ? List.of() : facts.all(key.name());
     if (!values.isEmpty()) {
       return values;
     }
