@@ -28,7 +28,7 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl git python3
+          apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl git libatomic1 python3
       - uses: actions/checkout@v4
         with:
           # The upgrade tests build earlier commits.

@@ -1,5 +1,5 @@
 name: build tools
-description: Installs the JDK and the Maven that pom.xml requires. The runners and Debian have an older Maven.
+description: Installs the JDK and the Maven that pom.xml requires. Debian 12 has older ones.
 
 runs:
   using: composite
