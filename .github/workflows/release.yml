@@ -47,13 +47,13 @@ jobs:
       VERSION: ${{ needs.names.outputs.version }}
       IMAGE: ${{ needs.names.outputs.image }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - uses: ./.github/actions/build-tools
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
       - run: packaging/release "$VERSION" --image "$IMAGE" --to "$RUNNER_TEMP/release"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release-${{ matrix.runner }}
           path: ${{ runner.temp }}/release
@@ -74,7 +74,7 @@ jobs:
       IMAGE: ${{ needs.names.outputs.image }}
       REGISTRY: ${{ vars.REGISTRY }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: release-*
           path: built
@@ -89,7 +89,7 @@ jobs:
       - uses: actions/attest-build-provenance@v4
         with:
           subject-path: files/*
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
       - name: Push the images and the chart
         id: push
         env:

@@ -29,16 +29,16 @@ jobs:
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends bzip2 ca-certificates curl git libatomic1 python3
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The upgrade tests build earlier commits.
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/build-tools
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: Test
         # Shorter than the job, so that the reports are uploaded.
         timeout-minutes: 135
@@ -51,7 +51,7 @@ jobs:
           export HOME=/root JAVA_HOME=/usr/lib/jvm/temurin-25
           git config --global --add safe.directory "$PWD"
           .ci/run ${SUITE:+"$SUITE"}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ inputs.suite || 'gate' }}-${{ github.run_attempt }}

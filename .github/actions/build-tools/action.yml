@@ -4,7 +4,7 @@ description: Installs the JDK and the Maven that pom.xml requires. Debian 12 has
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v4
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: 25
