@@ -84,6 +84,23 @@ class PackagesIT {
     assertThat(Files.readString(documents.resolve("run/upgrade.md"))).contains("](../CHANGELOG.md");
   }
 
+  /// A distribution's JDK needs a newer glibc than Temurin does. A library stands in for one here.
+  @Test
+  void thePackageDependsOnTheNewestGlibcThatItsLibrariesNeed() throws IOException {
+    String parts = "pom.xml martlet packaging launcher/target/dist etc docs LICENSE *.md";
+    run("sh", "-c", "cd \"$0\" && cp -R --parents " + parts + " \"$1\"", HOME, machine);
+    for (String processor : List.of("linux64", "aarch64")) {
+      Files.writeString(
+          machine.resolve("launcher/target/dist/native/libnew-" + processor + ".so"),
+          "\0GLIBC_2.9\0GLIBC_2.100\0GLIBC_PRIVATE\0GLIBCXX_3.4\0");
+    }
+    Path made = machine.resolve("martlet.deb");
+
+    run("env", "MARTLET_BUILD=never", machine.resolve("packaging/pack"), "--quick", "--deb", made);
+
+    assertThat(run("dpkg-deb", "--field", made, "Depends")).contains("libc6 (>= 2.100)");
+  }
+
   @Test
   void theTarballOfAReleaseStartsFromItsCache() throws IOException {
     Path whole = machine.resolve("martlet.tar.gz");
