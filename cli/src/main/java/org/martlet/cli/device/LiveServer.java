@@ -30,6 +30,7 @@ import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.ObjectFacts;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.operator.UserMistake;
@@ -159,7 +160,7 @@ final class LiveServer {
       try (BlockingBody body = new BlockingBody(response.body())) {
         byte[] answer = body.readAll(MAX_ANSWER);
         if (response.status() != 200) {
-          throw new UserMistake(refused(response.status(), answer));
+          throw new UserMistake(refused(response, answer));
         }
         return Json.read(answer, type);
       }
@@ -170,10 +171,14 @@ final class LiveServer {
     }
   }
 
-  private static String refused(int status, byte[] answer) {
+  private static String refused(Response response, byte[] answer) {
+    int status = response.status();
     String said = new String(answer, StandardCharsets.UTF_8).strip();
     return switch (status) {
-      case 401 -> "it refuses the request: " + said;
+      case 401 ->
+          ProtocolGeneration.mismatch(status, response.headers())
+              .map(why -> why + ": " + ProtocolGeneration.REMEDY)
+              .orElse("it refuses the request: " + said);
       case 400, 404, 405 -> "it does not know the request; does it run another version? " + said;
       default -> "it answers " + status + ": " + said;
     };

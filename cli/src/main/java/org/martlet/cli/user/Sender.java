@@ -7,6 +7,7 @@ import org.martlet.cli.user.ProxyClient.Answer;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.auth.api.UserRequests;
@@ -16,11 +17,36 @@ import org.martlet.proxyserver.auth.operator.ClusterSignature;
 sealed interface Sender {
   Answer send(ProxyClient proxy, Call call) throws Refused;
 
+  /// Asks a proxy for a challenge, which also shows its generation.
+  ///
+  /// @return empty if the server gives none
+  /// @throws UserMistake if the proxy is of another generation
+  private static Optional<String> askChallenge(ProxyClient proxy) {
+    Answer answer =
+        proxy.send(
+            new Call("GET", UserRequests.LIST.path().toString())
+                .with(ClusterSignature.HEADER, ClusterSignature.ASKING));
+    Optional<String> challenge = challengeIn(answer);
+    Optional<String> mismatch =
+        ProtocolGeneration.mismatch(
+            answer.headers().firstValue(ProtocolGeneration.HEADER).orElse(null));
+    if (challenge.isPresent() && mismatch.isPresent()) {
+      throw new UserMistake(
+          "%s: %s. Use the martlet of the proxy's release, or %s"
+              .formatted(proxy.address().url(), mismatch.get(), ProtocolGeneration.REMEDY));
+    }
+    return challenge;
+  }
+
+  private static Optional<String> challengeIn(Answer answer) {
+    return answer.headers().firstValue(ClusterSignature.CHALLENGE);
+  }
+
   /// A user who has logged in.
   final class WithToken implements Sender {
     private final String token;
 
-    /// @throws UserMistake if there is no server, or it is not a Martlet proxy
+    /// @throws UserMistake if there is no server, or it is no Martlet proxy of this generation
     WithToken(ProxyClient proxy, URI auth, String user, String key) throws Refused {
       String query = auth.getRawQuery() == null ? "" : "?" + auth.getRawQuery();
       Answer answer =
@@ -44,6 +70,7 @@ sealed interface Sender {
         throw new UserMistake(text, new Refused(status, text));
       }
       this.token = given.get();
+      askChallenge(proxy);
     }
 
     @Override
@@ -63,26 +90,22 @@ sealed interface Sender {
     /// @throws UserMistake if there is no server, or it takes no signatures
     WithSecret(ProxyClient proxy, ClusterSecret secret) {
       this.secret = secret;
-      Call asking =
-          new Call("GET", UserRequests.LIST.path().toString())
-              .with(ClusterSignature.HEADER, ClusterSignature.ASKING);
       this.challenge =
-          challengeIn(proxy.send(asking))
+          askChallenge(proxy)
               .orElseThrow(
                   () ->
                       new UserMistake(
                           proxy.address().url()
-                              + " is a proxy of an earlier release, or no Martlet proxy: log in"
+                              + " takes no signatures of a cluster: name a Martlet proxy, or log in"
                               + " with ST_USER and ST_KEY"));
-    }
-
-    private static Optional<String> challengeIn(Answer answer) {
-      return answer.headers().firstValue(ClusterSignature.CHALLENGE);
     }
 
     @Override
     public Answer send(ProxyClient proxy, Call given) throws Refused {
-      Call call = given.with(OperatorName.HEADER, OperatorName.own());
+      Call call =
+          given
+              .with(OperatorName.HEADER, OperatorName.own())
+              .with(ProtocolGeneration.HEADER, ProtocolGeneration.OWN);
       ClusterSignature.Head head =
           new ClusterSignature.Head(call.method(), call.target(), call.headers());
       for (int i = 0; i < ATTEMPTS; i++) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Failures;
 
@@ -94,7 +95,9 @@ public final class DeviceAnswers {
           case NEWCOMER -> ", is a new primary";
           case LEFT -> ", is no primary any more";
         };
-    String reason = response.headers().get(BackendHeaders.REASON);
+    String reason =
+        ProtocolGeneration.mismatch(response.status(), response.headers())
+            .orElse(response.headers().get(BackendHeaders.REASON));
     return reason == null ? standing : " (" + cut(reason) + ")" + standing;
   }
 

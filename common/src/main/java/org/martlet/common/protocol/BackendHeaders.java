@@ -3,7 +3,7 @@ package org.martlet.common.protocol;
 /// Names of the header fields between servers. Clients never see them: the proxy strips them in
 /// both directions.
 public final class BackendHeaders {
-  /// The sender's protocol version, and the server that should get the request, see
+  /// The sender's [ProtocolGeneration], and the server that should get the request, see
   /// [BackendSignature].
   public static final String VERSION = "X-Backend-Version";
 

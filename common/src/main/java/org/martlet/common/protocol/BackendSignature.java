@@ -14,16 +14,15 @@ import org.martlet.common.model.ClusterSecret;
 
 /// Signs requests between servers with the cluster's secret, and checks such signatures.
 ///
-/// - Shape: `HMAC-SHA256(secret, version \n method \n target \n date \n length)` in hexadecimal;
+/// - Shape: `HMAC-SHA256(key, version \n method \n target \n date \n length)` in hexadecimal;
 ///   target is path and query as on the wire, length the decimal body length or `chunked`. The
-///   version is the text of its header field: the number, a blank, and what `Host` must say.
+///   version is the text of its header field: the [ProtocolGeneration], a blank, and what `Host`
+///   must say. The key is derived from the secret for this generation, so that even a server that
+///   does not compare generations refuses the request.
 /// - Window: a date that differs from this server's clock by more than five minutes is refused.
 ///   Within this time, a signature can be replayed. This repeats a change, which is idempotent.
 /// - Threads: any.
 public final class BackendSignature implements PeerKey {
-  /// The protocol version of this code.
-  public static final int VERSION = 1;
-
   /// How far apart the clocks of two servers may be.
   public static final Duration WINDOW = Duration.ofMinutes(5);
 
@@ -34,6 +33,9 @@ public final class BackendSignature implements PeerKey {
 
   /// The purpose of the key for proofs, so that none can pass as a signature.
   private static final String LINK = "link";
+
+  /// The purpose of the key for signatures.
+  private static final String REQUEST = "request of generation " + ProtocolGeneration.OWN;
 
   private final @Nullable ClusterSecret secret;
   private final InstantSource clock;
@@ -57,7 +59,7 @@ public final class BackendSignature implements PeerKey {
     return new BackendSignature(secret, clock);
   }
 
-  /// Signs nothing and accepts everything: for experiments on a trusted network.
+  /// Signs nothing and demands no signature: for experiments on a trusted network.
   public static BackendSignature none(InstantSource clock) {
     return new BackendSignature(null, clock);
   }
@@ -68,7 +70,7 @@ public final class BackendSignature implements PeerKey {
   /// @param length the body's length, -1 if chunked
   public void sign(Endpoint to, String method, String target, long length, Headers headers) {
     headers.set(HOST, to.toString());
-    sign(VERSION + " " + to, method, target, length, headers);
+    sign(ProtocolGeneration.OWN + " " + to, method, target, length, headers);
   }
 
   @Override
@@ -83,11 +85,10 @@ public final class BackendSignature implements PeerKey {
     }
   }
 
-  /// Earlier releases send no date over a link.
   @Override
   public boolean isTimely(Headers headers) {
     String date = headers.get(BackendHeaders.DATE);
-    return secret == null || date == null || timely(date);
+    return secret == null || (date != null && timely(date));
   }
 
   @Override
@@ -108,7 +109,7 @@ public final class BackendSignature implements PeerKey {
   ///
   /// @param length the body's length, -1 if chunked
   public void sign(String method, String target, long length, Headers headers) {
-    sign(Integer.toString(VERSION), method, target, length, headers);
+    sign(ProtocolGeneration.OWN, method, target, length, headers);
   }
 
   private void sign(String version, String method, String target, long length, Headers headers) {
@@ -120,10 +121,11 @@ public final class BackendSignature implements PeerKey {
     headers.set(BackendHeaders.DATE, date);
     headers.set(
         BackendHeaders.SIGNATURE,
-        HexFormat.of().formatHex(secret.sign(message(version, method, target, date, length))));
+        HexFormat.of()
+            .formatHex(secret.sign(REQUEST, message(version, method, target, date, length))));
   }
 
-  /// Ends the handling of a request without a valid signature.
+  /// Ends the handling of a request of another generation, or without a valid signature.
   ///
   /// @throws Refused with status 401 and the reason
   public void check(ServerRequest server) {
@@ -134,15 +136,16 @@ public final class BackendSignature implements PeerKey {
     String refusal =
         refusal(request.method(), request.target(), server.declaredLength(), request.headers());
     if (refusal != null) {
-      throw new Refused(401, refusal);
+      throw ProtocolGeneration.unauthorized(refusal);
     }
   }
 
   /// Null if the signature is valid; otherwise the reason for the refusal, as a text for the
   /// answer's body.
   public @Nullable String refusal(String method, String target, long length, Headers headers) {
-    if (secret == null) {
-      return null;
+    String otherGeneration = ProtocolGeneration.refusal(headers);
+    if (otherGeneration != null || secret == null) {
+      return otherGeneration;
     }
     String version = headers.get(BackendHeaders.VERSION);
     String date = headers.get(BackendHeaders.DATE);
@@ -170,7 +173,7 @@ public final class BackendSignature implements PeerKey {
       String signature) {
     try {
       byte[] given = HexFormat.of().parseHex(signature);
-      return secret.signed(message(version, method, target, date, length), given);
+      return secret.signed(REQUEST, message(version, method, target, date, length), given);
     } catch (IllegalArgumentException e) {
       return false;
     }

@@ -11,10 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The version of Martlet.
 public final class Version {
-  /// Tells servers of earlier releases from those of this one. It rises with each release that has
-  /// a feature which they must not meet. The release `c6388556` counts as 4, though it says
-  /// nothing.
-  public static final int GENERATION = 5;
+  /// The generation of the protocol between the servers, proxies and commands of one cluster. Peers
+  /// of different generations refuse each other. Raise it when a release changes a message.
+  public static final int GENERATION = 6;
 
   /// In the launcher's jar. Maven writes the commit into it, and so does `git archive`.
   private static final String COMMIT = "/org/martlet/commit.txt";

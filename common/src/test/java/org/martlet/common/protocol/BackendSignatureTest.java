@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.Response;
+import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.runtime.Version;
 
 class BackendSignatureTest {
   private static final Instant NOW = Instant.parse("2026-11-22T12:00:00Z");
@@ -82,8 +87,48 @@ class BackendSignatureTest {
                 "PUT", "/d1/5/a/c/o?x=1", 7, signed().set(BackendHeaders.DATE, later)))
         .contains("signature");
     assertThat(
-            signature.refusal("PUT", "/d1/5/a/c/o?x=1", 7, signed().set(BackendHeaders.VERSION, 9)))
+            signature.refusal(
+                "PUT",
+                "/d1/5/a/c/o?x=1",
+                7,
+                signed()
+                    .set(BackendHeaders.VERSION, ProtocolGeneration.OWN + " h")
+                    .set("Host", "h")))
         .contains("signature");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1", "1 node1:6200", "", Version.GENERATION + "0", "999 node1:6200"})
+  void refusesAnotherGenerationAlsoWhereAuthenticationIsOff(String version) {
+    Headers headers = signed().set(BackendHeaders.VERSION, version);
+    for (BackendSignature one : List.of(signature, BackendSignature.none(() -> NOW))) {
+      assertThat(one.refusal("PUT", "/d1/5/a/c/o?x=1", 7, headers))
+          .contains("protocol generation", "stop Martlet on all machines");
+    }
+  }
+
+  @Test
+  void aServerThatOnlyChecksTheSignatureWithThePlainSecretRefusesThisGeneration() {
+    Headers headers = signed();
+    String message =
+        "%s\nPUT\n/d1/5/a/c/o?x=1\n%d\n7".formatted(ProtocolGeneration.OWN, NOW.getEpochSecond());
+    byte[] text = message.getBytes(StandardCharsets.UTF_8);
+    byte[] mac = HexFormat.of().parseHex(headers.get(BackendHeaders.SIGNATURE));
+    ClusterSecret secret = new ClusterSecret(SECRET);
+    assertThat(secret.signed("request of generation " + Version.GENERATION, text, mac)).isTrue();
+    assertThat(secret.signed(text, mac)).isFalse();
+  }
+
+  @Test
+  void aSenderTellsAnotherGenerationFromAnotherSecret() {
+    Response own = ProtocolGeneration.unauthorized("the signature is wrong").response();
+    assertThat(ProtocolGeneration.mismatch(own.status(), own.headers())).isEmpty();
+    assertThat(ProtocolGeneration.mismatch(503, new Headers())).isEmpty();
+    assertThat(ProtocolGeneration.mismatch(401, new Headers()).orElseThrow()).contains("earlier");
+    assertThat(
+            ProtocolGeneration.mismatch(401, Headers.of(ProtocolGeneration.HEADER, "999"))
+                .orElseThrow())
+        .contains("generation 999");
   }
 
   @ParameterizedTest
@@ -102,7 +147,7 @@ class BackendSignatureTest {
   }
 
   @Test
-  void acceptsEverythingWhereAuthenticationIsOff() {
+  void demandsNoSignatureWhereAuthenticationIsOff() {
     BackendSignature none = BackendSignature.none(InstantSource.fixed(NOW));
     assertThat(none.refusal("PUT", "/x", 0, new Headers())).isNull();
   }

@@ -15,10 +15,13 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.operator.Sheet;
 
@@ -63,6 +66,10 @@ public final class JoinClient {
       X509Certificate authority = certificate(shown.body());
       if (!credential.recognises(authority, shown.voucher())) {
         return new Denied(credential.stranger());
+      }
+      Optional<String> mismatch = ProtocolGeneration.mismatch(shown.generation());
+      if (mismatch.isPresent()) {
+        return new Denied(mismatch.get() + ": install the cluster's release here");
       }
       return outcome(
           send(
@@ -111,7 +118,7 @@ public final class JoinClient {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // read once, and never compared
-  private record Reply(int status, String voucher, byte[] body) {}
+  private record Reply(int status, String voucher, @Nullable String generation, byte[] body) {}
 
   /// @param most bytes of the body; the rest is not read
   private Reply send(SSLContext trust, String method, String authorization, int most)
@@ -130,13 +137,18 @@ public final class JoinClient {
       if (!authorization.isEmpty()) {
         connection.setRequestProperty("Authorization", authorization);
         connection.setRequestProperty(OperatorName.HEADER, OperatorName.own());
+        connection.setRequestProperty(ProtocolGeneration.HEADER, ProtocolGeneration.OWN);
       }
       int status = connection.getResponseCode();
       String voucher = Objects.toString(connection.getHeaderField(JoinPage.VOUCHER), "");
       try (InputStream body =
           status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
         int wanted = status == 200 ? most : MAX_REFUSAL_BYTES;
-        return new Reply(status, voucher, body == null ? new byte[0] : body.readNBytes(wanted));
+        return new Reply(
+            status,
+            voucher,
+            connection.getHeaderField(ProtocolGeneration.HEADER),
+            body == null ? new byte[0] : body.readNBytes(wanted));
       }
     } finally {
       connection.disconnect();

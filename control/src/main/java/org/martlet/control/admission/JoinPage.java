@@ -13,6 +13,7 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.tls.TlsProblem;
@@ -82,6 +83,7 @@ public final class JoinPage {
 
   private Response introduction() {
     Response response = Response.text(200, authority.certificatePem());
+    response.headers().set(ProtocolGeneration.HEADER, ProtocolGeneration.OWN);
     joinSecret.ifPresent(
         known -> response.headers().set(VOUCHER, known.voucher(authority.certificate())));
     return response;
@@ -90,6 +92,12 @@ public final class JoinPage {
   private void admit(ServerRequest server) {
     if (!server.isSecure()) {
       throw new Refused(403, "machines join only over TLS");
+    }
+    if (!ProtocolGeneration.OWN.equals(server.request().headers().get(ProtocolGeneration.HEADER))) {
+      throw new Refused(
+          403,
+          "the cluster speaks protocol generation %s, and this machine another one: install the cluster's release here"
+              .formatted(ProtocolGeneration.OWN));
     }
     String given = server.request().headers().getOr("Authorization", "");
     X509Certificate own = authority.certificate();

@@ -21,6 +21,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.control.audit.OperatorName;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
@@ -145,7 +146,7 @@ public final class NodeClient implements AutoCloseable {
             : new Content(
                 response.status(),
                 new byte[0],
-                refused(response.status(), new String(answer, StandardCharsets.UTF_8)));
+                refused(response, new String(answer, StandardCharsets.UTF_8)));
       }
     } catch (HttpFault e) {
       return new Content(0, new byte[0], "no answer: " + told(String.valueOf(e.getMessage())));
@@ -172,9 +173,7 @@ public final class NodeClient implements AutoCloseable {
           Bodies.readAll(response.body(), most)
               .get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
       @Nullable String fault =
-          response.isSuccess()
-              ? null
-              : refused(response.status(), new String(body, StandardCharsets.UTF_8));
+          response.isSuccess() ? null : refused(response, new String(body, StandardCharsets.UTF_8));
       return new Reply(response.status(), response.headers(), body, fault);
     } catch (ExecutionException e) {
       call.abort();
@@ -204,10 +203,14 @@ public final class NodeClient implements AutoCloseable {
     return Sheet.shown(line.strip()) + (text.length() > MAX_TOLD ? "…" : "");
   }
 
-  private static String refused(int status, String answer) {
+  private static String refused(Response response, String answer) {
+    int status = response.status();
     String text = told(answer);
     return switch (status) {
-      case 401 -> "it refuses the request: " + text;
+      case 401 ->
+          ProtocolGeneration.mismatch(status, response.headers())
+              .map(why -> why + ": " + ProtocolGeneration.REMEDY)
+              .orElse("it refuses the request: " + text);
       case 404, 405 ->
           "it does not know the request; does it run another version? It says: " + text;
       default -> "it answers " + status + ": " + text;

@@ -143,9 +143,7 @@ final class ObjectService implements AutoCloseable {
               config.http(),
               tls,
               runtime.loops(),
-              new MetricsPage(
-                  runtime.metrics(),
-                  runtime.operators().beforeService(runtime.front(addressee.before(pages)))),
+              new MetricsPage(runtime.metrics(), runtime.storageFront(addressee.before(pages))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());

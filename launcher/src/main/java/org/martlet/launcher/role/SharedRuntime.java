@@ -33,6 +33,7 @@ import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.common.kv.KeyValueEngine;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.runtime.Chore;
 import org.martlet.common.runtime.Metrics;
 import org.martlet.common.runtime.Readiness;
@@ -263,6 +264,12 @@ public final class SharedRuntime implements AutoCloseable {
   /// Returns a handler that answers the requests that every port knows, and passes on all others.
   HttpHandler front(HttpHandler behind) {
     return health.before(peers.before(log.before(auditPage.before(tracePage.before(behind)))));
+  }
+
+  /// Returns the [#front] of a storage port, which also audits operators' requests and refuses
+  /// peers of another generation.
+  HttpHandler storageFront(HttpHandler behind) {
+    return operators.beforeService(ProtocolGeneration.guard(front(behind)));
   }
 
   /// Returns a handler that answers the requests of mounted pages, and passes on all others.

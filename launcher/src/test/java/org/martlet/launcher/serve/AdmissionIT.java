@@ -36,6 +36,7 @@ import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.tls.ServerTlsConfig;
 import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.JoinClient;
@@ -192,6 +193,31 @@ class AdmissionIT {
 
     var authority = Authority.of(ours).certificate();
     assertThat(SHARED.accepts(JoinSecret.SCHEME + SHARED.voucher(authority), authority)).isFalse();
+  }
+
+  @Test
+  void aClusterOfAnotherGenerationIsSentNoCredential() throws IOException {
+    HttpHandler page = page(ours, Optional.empty());
+    HttpHandler earlier =
+        request ->
+            page.handle(request)
+                .whenComplete(
+                    (response, fault) -> response.headers().remove(ProtocolGeneration.HEADER));
+    assertThat(denial(serve(Optional.of(ours), earlier).ask(token)))
+        .contains("an earlier protocol generation", "install the cluster's release here");
+    assertThat(credentialsSeen).isEmpty();
+  }
+
+  @Test
+  void aMachineOfAnotherGenerationGetsNoSecrets() throws IOException {
+    HttpHandler page = page(ours, Optional.empty());
+    HttpHandler fromEarlier =
+        request -> {
+          request.request().headers().remove(ProtocolGeneration.HEADER);
+          return page.handle(request);
+        };
+    assertThat(denial(serve(Optional.of(ours), fromEarlier).ask(token)))
+        .contains("and this machine another one", "install the cluster's release here");
   }
 
   @Test

@@ -17,7 +17,7 @@ final class LinkPlace {
   /// The time between two attempts.
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /// The same if the server has answered without a link: it may be of an earlier release.
+  /// The time between two attempts if the server has answered, but without a link.
   private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(30);
 
   private final EndpointPool pool;

@@ -392,7 +392,8 @@ class LinkIT {
     both.server().acceptLinks(serverKey, "h"::equals);
     try (Socket socket = new Socket("127.0.0.1", both.server().port())) {
       socket.setSoTimeout(20_000);
-      String head = "GET /healthcheck HTTP/1.1\r\nHost: h\r\nUpgrade: martlet-link/1\r\n\r\n";
+      String head =
+          "GET /healthcheck HTTP/1.1\r\nHost: h\r\nUpgrade: " + LinkUpgrade.PROTOCOL + "\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(UTF_8));
       String challenge = challenge(socket.getInputStream());
       BackendSignature other = BackendSignature.with(OTHER, InstantSource.system());
@@ -408,6 +409,20 @@ class LinkIT {
 
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
       assertThat(hungOnLink).hasValue(0);
+    }
+  }
+
+  @Test
+  void aPeerOfAnotherGenerationGetsNoLink() throws IOException {
+    both.server().acceptLinks(serverKey, "h"::equals);
+    try (Socket socket = new Socket("127.0.0.1", both.server().port())) {
+      socket.setSoTimeout(20_000);
+      String head = "GET /healthcheck HTTP/1.1\r\nHost: h\r\nUpgrade: martlet-link/1\r\n\r\n";
+      socket.getOutputStream().write(head.getBytes(UTF_8));
+      assertThat(socket.getInputStream().readNBytes(12))
+          .asString(UTF_8)
+          .startsWith("HTTP/1.1 ")
+          .doesNotEndWith("101");
     }
   }
 

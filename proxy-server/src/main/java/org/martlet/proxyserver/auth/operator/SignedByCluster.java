@@ -15,6 +15,7 @@ import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.Sha256;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.JsonApi;
@@ -27,7 +28,8 @@ import org.martlet.storageservice.rights.Authorizer;
 /// usual authentication.
 ///
 /// The challenge names this process and a time of its clock. So a signature is good at no other
-/// proxy, for a minute, whatever the sender's clock says; and it is accepted once.
+/// proxy, for a minute, whatever the sender's clock says; and it is accepted once. The challenge
+/// and the signed request name their [ProtocolGeneration], which must be the same.
 ///
 /// - Bound: the nonces of 100,000 valid signatures; then 503.
 /// - Threads: any.
@@ -93,6 +95,12 @@ public final class SignedByCluster implements Filter {
         ClusterSignature.parse(given)
             .filter(parsed -> parsed.covers(head, secret) && isFresh(parsed, now))
             .orElseThrow(() -> challenge(now));
+    if (!ProtocolGeneration.OWN.equals(received.headers().get(ProtocolGeneration.HEADER))) {
+      throw new ApiException(
+          400,
+          "This proxy speaks protocol generation %s, and the command another one: use the martlet of the proxy's release."
+              .formatted(ProtocolGeneration.OWN));
+    }
     byte[] body = JsonApi.bytes(request);
     if (!Sha256.hex(body).equals(signature.body())) {
       throw challenge(now);
@@ -132,6 +140,7 @@ public final class SignedByCluster implements Filter {
     return new ApiException(
         401,
         "Sign the challenge with the secret of this cluster.",
-        Headers.of(ClusterSignature.CHALLENGE, process + now, "WWW-Authenticate", "Martlet"));
+        Headers.of(ClusterSignature.CHALLENGE, process + now, "WWW-Authenticate", "Martlet")
+            .set(ProtocolGeneration.HEADER, ProtocolGeneration.OWN));
   }
 }

@@ -13,6 +13,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.proxyserver.admin.AdminRouter;
 import org.martlet.proxyserver.admin.AdminTable;
 import org.martlet.proxyserver.auth.Authenticator;
@@ -30,6 +31,7 @@ class SignedByClusterTest {
   private static final String BODY = "{\"account\": \"photos\"}";
   private static final String PATH = "/api/v1/account-keys";
 
+  private String generation = ProtocolGeneration.OWN;
   private Instant now = Requests.NOW;
   private final KeysFixture users = new KeysFixture();
   private final AccountKeys lent =
@@ -54,6 +56,8 @@ class SignedByClusterTest {
             Body.of(body.getBytes(UTF_8)),
             ClusterSignature.HEADER,
             signature,
+            ProtocolGeneration.HEADER,
+            generation,
             "X-Setting",
             x);
     return to.handle(request, lender());
@@ -69,7 +73,8 @@ class SignedByClusterTest {
             .headers()
             .get(ClusterSignature.CHALLENGE);
     ClusterSignature.Head head =
-        new ClusterSignature.Head("POST", PATH, Headers.of("x-setting", "1"));
+        new ClusterSignature.Head(
+            "POST", PATH, Headers.of("x-setting", "1", ProtocolGeneration.HEADER, generation));
     return ClusterSignature.sign(secret, challenge, "0".repeat(32), head, body.getBytes(UTF_8));
   }
 
@@ -96,6 +101,15 @@ class SignedByClusterTest {
     assertRefused(401, () -> send(proxy, signature, PATH + "?x", BODY, "1"));
     assertRefused(401, () -> send(proxy, signature, PATH, BODY, "2"));
     assertRefused(401, () -> send(proxy, signature, PATH, BODY + " ", "1"));
+  }
+
+  @Test
+  void aCommandOfAnotherGenerationGetsTheReasonAndNoFurtherChallenge() {
+    generation = "7000";
+    ApiException refusal = catchThrowableOfType(ApiException.class, () -> send(sign(SECRET, BODY)));
+    assertThat(refusal.status()).isEqualTo(400);
+    assertThat(refusal).hasMessageContaining("use the martlet of the proxy's release");
+    assertThat(refusal.headers().get(ClusterSignature.CHALLENGE)).isNull();
   }
 
   @Test
