@@ -27,12 +27,14 @@ import org.martlet.control.status.StorageNodes.Question;
 ///     device has more than [LossReport#MAX_VERSIONS]
 /// @param unrepaired by `address device`, how many other loss records it has
 /// @param unrecorded by device, how many records it has lost without one since its server's start
+/// @param gaps by device, in how many volumes a start has skipped damage that no check has explained
 public record Damage(
     List<String> lost,
     Map<String, Long> unrepaired,
     Map<String, Long> unrecorded,
+    Map<String, Integer> gaps,
     boolean hasClosedBuckets) {
-  public static final Damage NONE = new Damage(List.of(), Map.of(), Map.of(), false);
+  public static final Damage NONE = new Damage(List.of(), Map.of(), Map.of(), Map.of(), false);
 
   private record Key(int policy, String hash, String id) {}
 
@@ -75,6 +77,7 @@ public record Damage(
         List.copyOf(lost),
         unrepaired,
         unrecorded(survey),
+        gaps(survey),
         nodes.cluster().containerRing().current().devices().stream()
             .anyMatch(
                 device -> survey.deviceOf(device).map(DevicesReport.Device::closed).isPresent()));
@@ -87,6 +90,20 @@ public record Damage(
         if (repairs.lost() > repairs.recorded()) {
           counts.put(server + " " + repairs.device(), repairs.lost() - repairs.recorded());
         }
+      }
+    }
+    return counts;
+  }
+
+  private static Map<String, Integer> gaps(Survey survey) {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (Ring ring : survey.objectServerRings()) {
+      for (RingDevice device : ring.devices()) {
+        survey
+            .deviceOf(device)
+            .map(told -> told.stored().quarantine().gaps())
+            .filter(count -> count > 0)
+            .ifPresent(count -> counts.put(device.address() + " " + device.device(), count));
       }
     }
     return counts;

@@ -39,6 +39,7 @@ public enum Problem {
   // Objects
   OBJECTS_DAMAGED,
   OBJECTS_LOST,
+  LOG_DAMAGED,
   FSCK_DAMAGE,
   QUARANTINE,
   LEDGER_CONTRADICTED,

@@ -37,6 +37,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     new MirrorWarnings(health, now, found).find(status.mirrors());
     lossRecords(found);
     lostObjects(found);
+    damagedLogs(found);
     keptParts(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
@@ -109,6 +110,20 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
           Remedy.of(
               "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
                   + " If there is none, store them again from a backup. Then a restart of the server clears this"));
+    }
+  }
+
+  private void damagedLogs(Findings found) {
+    for (Map.Entry<String, Integer> device : clues.damage().gaps().entrySet()) {
+      found.add(
+          Problem.LOG_DAMAGED,
+          Level.CRITICAL,
+          device.getKey(),
+          "%s of its volumes are missing or have unreadable entries: unless other disks have those changes, clients may get outdated or deleted objects"
+              .formatted(Words.count(device.getValue())),
+          Remedy.anywhere(
+              "martlet log names the files. If you still have them, stop the server and put them back. Otherwise check the store, and do what the check says until it finds no damage",
+              "martlet fsck"));
     }
   }
 

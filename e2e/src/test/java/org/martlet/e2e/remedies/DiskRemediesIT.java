@@ -225,6 +225,20 @@ class DiskRemediesIT extends RemedyCase {
   }
 
   @Test
+  @Cures(Problem.LOG_DAMAGED)
+  void aMissingVolumeIsExplainedByACheck() {
+    machine.close(disk);
+    machine.paste("rm " + disk.directory() + "/volumes/*.vol");
+    machine.attempt(new DiskCommands(), "add", disk.name());
+
+    Warning warning = site.await(Problem.LOG_DAMAGED).says("put them back");
+    Waiting.await("the repair", () -> where(machine, "large"));
+    warning.runCommand();
+    site.awaitHealth(OBJECTS_DAMAGED);
+    machine.restart();
+  }
+
+  @Test
   @Cures(DISK_OPENING)
   void aDiskThatOpensSlowlyIsWaitedFor() throws Exception {
     machine.close(disk);

@@ -140,8 +140,15 @@ class LostObjectsIT {
     assertLost(PLAIN, VERSIONED, "/files/deleted");
     assertThat(site.send(Call.s3("PUT", PLAIN).with("If-None-Match", "*")).status()).isIn(412, 503);
     site.live(Duration.ofDays(40));
-    assertThat(site.disks().getFirst().resolve("quarantine").toFile().list()).hasSize(3);
-    restartWithoutIndexes();
+    assertThat(site.disks().getFirst().resolve("quarantine").toFile().list())
+        .hasSize(hit == Hit.BLOB ? 6 : 3);
+    if (hit == Hit.RECORD) {
+      // A rebuild would correct the bit.
+      site.stop();
+      site.start();
+    } else {
+      restartWithoutIndexes();
+    }
     assertThat(complaints()).contains(PLAIN, VERSIONED);
     assertLost(PLAIN, VERSIONED);
     assertThat(get("/history?versions").text()).isEqualTo(listing);

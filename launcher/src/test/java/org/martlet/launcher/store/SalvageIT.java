@@ -184,9 +184,11 @@ class SalvageIT {
     put("/files/sound", "sound");
     Path disk = site.disks().getFirst();
     assertThat(OpenSite.damage(disk, "serial 2")).isEqualTo(5);
+    // One bit in an envelope would be corrected.
+    assertThat(OpenSite.damage(disk, "erial 2")).isEqualTo(5);
     // These two go to quarantine.
-    assertThat(site.send(Call.s3("GET", "/history/read")).text()).doesNotContain("erial 2");
-    assertThat(site.send(Call.s3("GET", "/files/read")).text()).doesNotContain("erial 2");
+    assertThat(site.send(Call.s3("GET", "/history/read")).text()).doesNotContain("rial 2");
+    assertThat(site.send(Call.s3("GET", "/files/read")).text()).doesNotContain("rial 2");
     site.stop();
 
     for (String lost : List.of("listings", "device.json", "index")) {
@@ -201,7 +203,7 @@ class SalvageIT {
           .hasContent("serial 1");
     }
     remove(disk, "summaries");
-    assertThat(salvage(List.of(disk)).output()).contains("objects are missing or outdated");
+    assertThat(salvage(List.of(disk)).current("/files/head")).doesNotExist();
   }
 
   @Test

@@ -44,6 +44,15 @@ public record BlobSweep(BlobFiles blobs, ObjectIndex index) {
     }
   }
 
+  /// Moves the files back from quarantine to which an object refers again.
+  public void restoreReferenced() throws IOException {
+    for (long id : blobs.quarantinedIds()) {
+      if (index.isReferenced(id) && !blobs.exists(id)) {
+        blobs.restore(id);
+      }
+    }
+  }
+
   /// Removes all files of a directory to which no object refers.
   ///
   /// @param logIsWhole false if records may have been lost. Then a file that is not in the index

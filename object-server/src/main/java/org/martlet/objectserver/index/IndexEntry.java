@@ -2,10 +2,15 @@ package org.martlet.objectserver.index;
 
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.BodyId;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.replication.Loss;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.volume.BodyLocation;
+import org.martlet.objectserver.volume.DamagedEntry;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordLocation;
@@ -76,6 +81,25 @@ public record IndexEntry(
     return envelope == null
         ? gone(header.sequence(), at, header.oldestVolume(), header.clearVolumes())
         : of(envelope, header.sequence(), at, envelope.due(), header.oldestVolume());
+  }
+
+  /// The entry for a damaged record, which hides the earlier ones of its key. A version whose clock
+  /// is unknown gets the lowest, so that it loses against every sound replica.
+  public static IndexEntry of(DamagedEntry damaged) {
+    RecordHeader header = damaged.header();
+    ObjectKey key = header.key();
+    if (damaged.isCorrected() || !key.isOfVersion()) {
+      return of(header, damaged.envelope(), damaged.at());
+    }
+    Timestamp clock = key.isOwn() ? damaged.dataClock().orElse(Timestamp.ofTicks(1)) : key.moment();
+    return new IndexEntry(
+        LossRecords.withOnlyItsClock(clock, Loss.NAME).clocks(),
+        header.sequence(),
+        damaged.at(),
+        BodyLocation.LOST,
+        0,
+        0,
+        header.oldestVolume());
   }
 
   /// The entry for a key that is gone.

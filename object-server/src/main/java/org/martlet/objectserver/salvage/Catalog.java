@@ -27,12 +27,12 @@ import org.martlet.objectserver.state.ObjectRecord;
 ///
 /// - Threads: one; blocks.
 public final class Catalog implements AutoCloseable {
-  /// From a hash, the number of a device and a key to the entry.
+  /// From a hash, the number of a device, a place in its log and a key to the entry.
   private static final KeyValueFamily ENTRIES = KeyValueFamily.forScansAndProbes("entries");
 
   private static final KeyValueFamily HASHES_BY_PATH = KeyValueFamily.forScans("hashes");
   private static final KeyValueFamily NAMED_HASHES = KeyValueFamily.forProbes("named");
-  private static final int KEY_AT = ObjectHash.BYTES + Integer.BYTES;
+  private static final int KEY_AT = ObjectHash.BYTES + 2 * Integer.BYTES + Long.BYTES;
 
   /// Receives names or hashes.
   public interface Visitor<T> {
@@ -61,7 +61,7 @@ public final class Catalog implements AutoCloseable {
             if (key.facet() == Facet.OWN
                 || key.facet() == Facet.VERSION
                 || key.facet() == Facet.CHOICE) {
-              keepLater(number, key, entry);
+              keep(number, key, entry);
             }
           }
 
@@ -81,15 +81,12 @@ public final class Catalog implements AutoCloseable {
         });
   }
 
-  private void keepLater(int device, ObjectKey key, IndexEntry entry) throws IOException {
+  private void keep(int device, ObjectKey key, IndexEntry entry) throws IOException {
     ByteBuffer place =
         ByteBuffer.allocate(KEY_AT + key.bytes()).put(key.hash().bytes()).putInt(device);
-    key.write(place);
-    byte[] known = store.get(ENTRIES, place.array());
-    if (known == null || EntryCodec.decode(known).sequence() < entry.sequence()) {
-      store.write(
-          store.newBatch().put(ENTRIES, place.array(), EntryCodec.encode(entry)), WriteMode.NO_LOG);
-    }
+    key.write(place.putInt(entry.record().volume()).putLong(entry.record().offset()));
+    store.write(
+        store.newBatch().put(ENTRIES, place.array(), EntryCodec.encode(entry)), WriteMode.NO_LOG);
   }
 
   /// The versions of a name that have a body, or had one that is lost.
@@ -106,7 +103,7 @@ public final class Catalog implements AutoCloseable {
         replicas.add(
             new Replica(
                 devices.get(place.getInt()),
-                ObjectKey.read(place),
+                ObjectKey.read(place.position(KEY_AT)),
                 EntryCodec.decode(cursor.value())));
       }
     }

@@ -4,10 +4,12 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
 import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,24 +31,43 @@ final class NameRecords {
   /// The records that have gone to quarantine without leaving their clocks.
   private final Set<ObjectKey> lost = new TreeSet<>();
 
-  NameRecords(List<Replica> replicas) throws IOException {
+  /// The entries that one device has of one key.
+  private record History(SalvagedDevice device, ObjectKey key) {}
+
+  /// @param entries all that the devices have of the name, in the order of their logs
+  NameRecords(List<Replica> entries) throws IOException {
     Multiset<ObjectKey> quarantined = HashMultiset.create();
-    for (Replica one : replicas) {
-      if (one.entry().isPresent() && one.key().isFragment()) {
-        fragments.put(one.key().moment(), one);
-      } else if (one.entry().isPresent()) {
-        records.put(one.key(), one);
-      } else if (!one.key().isFragment() && one.device().isQuarantined(one.key(), one.entry())) {
-        quarantined.add(one.key());
+    Multiset<ObjectKey> held = HashMultiset.create();
+    for (List<Replica> history :
+        Multimaps.asMap(Multimaps.index(entries, one -> new History(one.device(), one.key())))
+            .values()) {
+      // What replaces the entry of a missing volume has its sequence, and comes later in the log.
+      Replica last =
+          Collections.max(history, Comparator.comparingLong(one -> one.entry().sequence()));
+      ObjectKey key = last.key();
+      if (key.isFragment()) {
+        // A fragment never changes, so any entry of it will do.
+        history.stream()
+            .filter(one -> one.entry().isPresent())
+            .forEach(one -> fragments.put(key.moment(), one));
+      } else if (last.entry().isPresent() && last.entry().sequence() > 0) {
+        held.add(key);
+        history.reversed().stream()
+            .filter(one -> one.entry().isPresent() && isOfSameWrite(one, last))
+            .forEach(one -> records.put(key, one));
+      } else if (last.device().isQuarantined(key, last.entry())) {
+        quarantined.add(key);
       }
     }
     // Unlike a version, the record that a minority has may be an earlier one.
     quarantined.elementSet().stream()
         .filter(
-            key ->
-                records.get(key).size()
-                    <= (key.facet() == Facet.VERSION ? 0 : quarantined.count(key)))
+            key -> held.count(key) <= (key.facet() == Facet.VERSION ? 0 : quarantined.count(key)))
         .forEach(lost::add);
+  }
+
+  private static boolean isOfSameWrite(Replica one, Replica other) {
+    return one.clocks().data().equals(other.clocks().data());
   }
 
   List<SalvagedVersion> versions() throws IOException {
@@ -55,10 +76,11 @@ final class NameRecords {
     for (ObjectKey key : records.keySet()) {
       Replica newest = newest(key);
       version(newest, current.equals(Optional.of(key))).ifPresent(versions::add);
-      if (newest.entry().isLoss()) {
+      if (records.get(key).stream()
+          .anyMatch(one -> one.entry().isLoss() && isOfSameWrite(one, newest))) {
         // The lost write may have failed.
         records.get(key).stream()
-            .filter(one -> !one.entry().isLoss())
+            .filter(one -> !one.entry().isLoss() && !isOfSameWrite(one, newest))
             .max(Replica.BY_BODY)
             .flatMap(before -> version(before, false))
             .ifPresent(versions::add);

@@ -2,11 +2,12 @@ package org.martlet.objectserver.salvage;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -27,22 +28,23 @@ import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.engine.ClosedDevice;
 import org.martlet.objectserver.store.engine.OfflineDevice;
 import org.martlet.objectserver.volume.BlobFiles;
-import org.martlet.objectserver.volume.BlobReader;
 import org.martlet.objectserver.volume.BlockReader;
-import org.martlet.objectserver.volume.BodyLocation;
+import org.martlet.objectserver.volume.DamagedEntry;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
 import org.martlet.objectserver.volume.RecordHeader;
 import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordLocation;
 import org.martlet.objectserver.volume.RecordReader;
+import org.martlet.objectserver.volume.RescueReader;
 import org.martlet.objectserver.volume.VolumeDirectory;
 import org.martlet.objectserver.volume.VolumeInfo;
 import org.martlet.objectserver.volume.VolumeScanner;
 import org.martlet.objectserver.volume.Volumes;
 
 /// A device of which only `volumes/` and `blobs/` are needed. Its index and its summaries add what
-/// damaged parts of the log held, so that an earlier state is not taken for the last one.
+/// damaged parts of the log held, so that an earlier state is not taken for the last one. Its
+/// `quarantine/` adds the bytes of what a server has found damaged.
 ///
 /// - Threads: one; blocks.
 public final class SalvagedDevice implements Closeable {
@@ -59,7 +61,7 @@ public final class SalvagedDevice implements Closeable {
   private final Optional<String> cluster;
   private final VolumeDirectory directory;
   private final Volumes volumes;
-  private final BlobFiles blobs;
+  private final RescueReader rescue;
   private final DiskLock lock;
   private final List<String> doubts = new ArrayList<>();
 
@@ -83,7 +85,8 @@ public final class SalvagedDevice implements Closeable {
             .orElse(new UUID(0, 0));
     this.directory = new VolumeDirectory(disk, log, id);
     this.volumes = new Volumes(directory);
-    this.blobs = new BlobFiles(disk, root.resolve("blobs"), root.resolve("quarantine"));
+    BlobFiles blobs = new BlobFiles(disk, root.resolve("blobs"), root.resolve("quarantine"));
+    this.rescue = new RescueReader(disk, directory, blobs);
     this.lock =
         ClosedDevice.lockForReading(real, root)
             .orElseThrow(
@@ -115,6 +118,7 @@ public final class SalvagedDevice implements Closeable {
   }
 
   void scan(OfflineDevice.IndexOpener indexes, Findings to) throws IOException {
+    readQuarantine(to);
     LogPosition indexed = readIndex(indexes, to);
     List<VolumeInfo> found = directory.look().volumes();
     found.forEach(volumes::add);
@@ -131,7 +135,7 @@ public final class SalvagedDevice implements Closeable {
             volume.number() < indexed.volume() ? Long.MAX_VALUE : Math.max(known, indexed.offset());
       }
       long end =
-          i + 1 == found.size() ? endOfNewest(volume, known) : endBefore(volume, found.get(i + 1));
+          i + 1 == found.size() ? endOfNewest(volume, known) : volume.endBefore(found.get(i + 1));
       new VolumeScanner(volumes)
           .scan(
               volume.number(),
@@ -141,8 +145,17 @@ public final class SalvagedDevice implements Closeable {
     }
   }
 
-  private static long endBefore(VolumeInfo volume, VolumeInfo next) {
-    return next.previous() == volume.number() ? next.previousEnd() : volume.size();
+  /// A copy may be of a write that was never acknowledged, so it gets no sequence. It only gives the
+  /// bytes of a state that the log or the index has.
+  private void readQuarantine(Findings to) throws IOException {
+    for (RescueReader.Copy copy : rescue.quarantined()) {
+      Optional<Envelope> envelope = rescue.envelope(copy.header().key(), copy.at());
+      if (envelope.isPresent()) {
+        int volume = copy.at().volume();
+        to.entry(copy.header().key(), IndexEntry.of(envelope.get(), 0, copy.at(), 0, volume));
+        to.name(envelope.get().record());
+      }
+    }
   }
 
   private long endOfNewest(VolumeInfo volume, long known) throws IOException {
@@ -210,6 +223,18 @@ public final class SalvagedDevice implements Closeable {
     }
 
     @Override
+    public void damagedEntry(DamagedEntry entry) throws IOException {
+      RecordLocation at = entry.at();
+      if (entry.isCorrected()) {
+        record(entry.header(), entry.envelope(), at);
+      } else if (!entry.header().key().isOfVersion()) {
+        damaged(at.volume(), at.offset(), at.end());
+      } else if (at.end() > known && at.end() <= end) {
+        findings.entry(entry.header().key(), IndexEntry.of(entry));
+      }
+    }
+
+    @Override
     public void damaged(int volume, long from, long to) {
       if (Math.max(from, known) < Math.min(to, end) && !hasDoubt) {
         hasDoubt = true;
@@ -219,13 +244,11 @@ public final class SalvagedDevice implements Closeable {
   }
 
   /// Empty if it is damaged.
-  Optional<ObjectState> state(ObjectKey key, IndexEntry entry) throws DiskFault {
-    try {
-      return Optional.of(
-          new RecordReader(volumes).readEnvelope(key, entry.record()).record().state());
-    } catch (MalformedRecord damaged) {
-      return Optional.empty();
-    }
+  Optional<ObjectState> state(ObjectKey key, IndexEntry entry) throws IOException {
+    return rescue
+        .envelope(key, entry.record())
+        .map(envelope -> envelope.record().state())
+        .filter(state -> state.clocks().equals(entry.clocks()));
   }
 
   /// Whether the server has found this record damaged.
@@ -239,21 +262,10 @@ public final class SalvagedDevice implements Closeable {
   }
 
   /// Empty if it is missing or damaged.
-  Optional<BlockReader> body(ObjectKey key, IndexEntry entry) throws DiskFault {
-    RecordReader records = new RecordReader(volumes);
-    try {
-      if (entry.body() instanceof BodyLocation.InBlob blob) {
-        Envelope envelope = records.readEnvelope(key, entry.record());
-        return Optional.of(
-            BlobReader.open(
-                blobs, blob.id(), envelope.record().state().data().size(), envelope.bodyCrc()));
-      }
-      return entry.body() instanceof BodyLocation.InRecord body
-          ? Optional.of(records.openBlocks(key, body.at(), Optional.empty()))
-          : Optional.empty();
-    } catch (MalformedRecord | NoSuchFileException damaged) {
-      return Optional.empty();
-    }
+  Optional<BlockReader> body(ObjectKey key, IndexEntry entry) throws IOException {
+    OptionalInt crc32c =
+        rescue.envelope(key, entry.record()).stream().mapToInt(Envelope::bodyCrc).findAny();
+    return rescue.body(key, entry.body(), Objects.requireNonNull(entry.clocks()).size(), crc32c);
   }
 
   @Override

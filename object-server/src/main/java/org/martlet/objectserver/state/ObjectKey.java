@@ -90,6 +90,11 @@ public record ObjectKey(int policy, ObjectHash hash, int variant, Facet facet, T
     return facet == Facet.OWN && variant == WHOLE;
   }
 
+  /// Whether it is the record of a version: a name's own, or one with an id.
+  public boolean isOfVersion() {
+    return isOwn() || (facet == Facet.VERSION && !isFragment());
+  }
+
   /// Whether replicas share this record, and compare it.
   public boolean isShared() {
     return variant == WHOLE && facet.isShared();

@@ -18,6 +18,7 @@ import org.martlet.common.disk.DiskFile;
 /// Threads: any.
 public final class BlobFiles {
   private static final int ID_DIGITS = 16;
+  private static final String QUARANTINED = "blob-";
 
   private final Disk disk;
   private final Path directory;
@@ -119,10 +120,40 @@ public final class BlobFiles {
   public void quarantine(long id) throws DiskFault, NoSuchFileException {
     Path from = path(id);
     if (disk.exists(from)) {
-      disk.rename(from, quarantine.resolve("blob-" + from.getFileName()));
+      disk.rename(from, quarantined(id));
       disk.syncDirectory(quarantine);
       disk.syncDirectory(parent(id));
     }
+  }
+
+  Path quarantine() {
+    return quarantine;
+  }
+
+  Path quarantined(long id) {
+    return quarantine.resolve(QUARANTINED + HexFormat.of().toHexDigits(id));
+  }
+
+  /// The names of all files in quarantine.
+  public List<String> quarantinedNames() throws IOException {
+    return disk.exists(quarantine) ? disk.list(quarantine) : List.of();
+  }
+
+  /// The ids of the blobs in quarantine.
+  public List<Long> quarantinedIds() throws IOException {
+    return quarantinedNames().stream()
+        .filter(name -> name.matches(QUARANTINED + "[0-9a-f]{16}"))
+        .map(name -> HexFormat.fromHexDigitsToLong(name.substring(QUARANTINED.length())))
+        .toList();
+  }
+
+  /// Moves a file from quarantine back to its place, durably.
+  public void restore(long id) throws DiskFault, NoSuchFileException {
+    disk.createDirectory(parent(id));
+    disk.syncDirectory(directory);
+    disk.rename(quarantined(id), path(id));
+    disk.syncDirectory(parent(id));
+    disk.syncDirectory(quarantine);
   }
 
   /// The directories with files: at most 256.

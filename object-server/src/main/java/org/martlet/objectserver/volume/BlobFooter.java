@@ -97,6 +97,12 @@ final class BlobFooter {
     return footer;
   }
 
+  /// Whether the end of a file states this id and checksum, however damaged the rest of it is.
+  static boolean names(DiskFile file, long id, long size, OptionalInt crc32c) throws DiskFault {
+    ByteBuffer trailer = RescuedBody.read(file, size + tableBytes(size), TRAILER_BYTES);
+    return crc32c.isPresent() ? trailer.getInt(32) == crc32c.getAsInt() : trailer.getLong(16) == id;
+  }
+
   int bodyCrc() {
     return bodyCrc;
   }

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -131,6 +132,28 @@ public record Envelope(ObjectRecord record, @Nullable BodyLocation body, int bod
       return read(key, bytes.slice().order(ByteOrder.LITTLE_ENDIAN));
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new MalformedRecord("envelope of " + key.hash() + " cannot be read", e);
+    }
+  }
+
+  /// Reads an envelope in which one bit may be wrong; empty if more are.
+  static Optional<Envelope> corrected(ObjectKey key, ByteBuffer bytes, int checksum) {
+    try {
+      Optional<ByteBuffer> sound = SingleBitErrors.corrected(bytes, checksum);
+      return sound.isPresent() ? Optional.of(decode(key, sound.get())) : Optional.empty();
+    } catch (MalformedRecord e) {
+      return Optional.empty();
+    }
+  }
+
+  /// The data clock of a damaged envelope, if another of its three clocks is equal to it.
+  static Optional<Timestamp> confirmedDataClock(ByteBuffer bytes) {
+    try {
+      ByteBuffer data = bytes.slice(2, 16).order(ByteOrder.LITTLE_ENDIAN);
+      return data.equals(bytes.slice(42, 16)) || data.equals(bytes.slice(58, 16))
+          ? Optional.of(timestamp(data)).filter(clock -> clock.ticks() > 0)
+          : Optional.empty();
+    } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 

@@ -56,6 +56,10 @@ public record RecordHeader(
 
   /// The size of this header.
   public int bytes() {
+    return bytesFor(key);
+  }
+
+  static int bytesFor(ObjectKey key) {
     return key.facet() == Facet.OWN ? BYTES : MAX_BYTES;
   }
 
@@ -125,9 +129,34 @@ public record RecordHeader(
             .update(bytes.slice(0, CRC_OFFSET))
             .update(bytes.slice(BYTES, more))
             .value();
-    if (crc != bytes.getInt(CRC_OFFSET)) {
-      return null;
+    return crc == bytes.getInt(CRC_OFFSET) ? unverified(bytes) : null;
+  }
+
+  /// Reads a header in which exactly one bit is wrong; null for all other bytes.
+  static @Nullable RecordHeader corrected(ByteBuffer from, Seal seal, long offset) {
+    byte[] bytes = new byte[Math.min(MAX_BYTES, from.remaining())];
+    from.duplicate().get(bytes);
+    RecordHeader header = null;
+    for (int bit = 0; bit < bytes.length * Byte.SIZE && header == null; bit++) {
+      byte[] tried = bytes.clone();
+      tried[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+      header = decode(ByteBuffer.wrap(tried), seal, offset);
     }
+    return header;
+  }
+
+  /// Whether little-endian bytes, which may be damaged, have at least half of a key's hash.
+  static boolean resembles(ByteBuffer header, ObjectKey key) {
+    ByteBuffer hash = ByteBuffer.wrap(key.hash().bytes()).order(ByteOrder.LITTLE_ENDIAN);
+    return header.getLong(24) == hash.getLong(0) || header.getLong(32) == hash.getLong(8);
+  }
+
+  static int envelopeCrcIn(ByteBuffer header) {
+    return header.getInt(44);
+  }
+
+  /// Reads the fields of a little-endian header; null if they are not possible.
+  static @Nullable RecordHeader unverified(ByteBuffer bytes) {
     ObjectKey key = key(bytes);
     RecordKind kind = RecordKind.of(bytes.get(4));
     int envelopeLength = bytes.getInt(12);
@@ -146,7 +175,7 @@ public record RecordHeader(
         bytes.getLong(16),
         envelopeLength,
         bodyLength,
-        bytes.getInt(44),
+        envelopeCrcIn(bytes),
         bytes.getLong(48),
         bytes.getInt(56),
         Short.toUnsignedInt(bytes.getShort(10)));

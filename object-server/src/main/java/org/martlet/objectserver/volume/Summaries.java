@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -62,13 +63,22 @@ public final class Summaries {
     return disk.create(path(volume));
   }
 
+  /// The volumes that have a summary. Compaction removes a summary before its volume.
+  public List<Integer> volumes() throws IOException {
+    return (disk.exists(directory) ? disk.list(directory) : List.<String>of())
+        .stream()
+            .filter(name -> name.matches("[0-7][0-9a-f]{7}\\.sum"))
+            .map(name -> HexFormat.fromHexDigits(name, 0, 8))
+            .toList();
+  }
+
   /// Makes the names of all summaries durable.
   void syncEntries() throws DiskFault, NoSuchFileException {
     disk.syncDirectory(directory);
   }
 
   /// Removes a summary for good, if there is one.
-  void delete(int volume) throws DiskFault, NoSuchFileException {
+  public void delete(int volume) throws DiskFault, NoSuchFileException {
     if (disk.delete(path(volume))) {
       syncEntries();
     }

@@ -80,11 +80,12 @@ final class SummaryWriter {
   }
 
   private void writeBlock(VolumeHeader of) throws IOException {
+    if (file == null) {
+      // Even an empty summary tells a start that its volume has existed.
+      file = summaries.create(of.number());
+    }
     if (from == to) {
       return;
-    }
-    if (file == null) {
-      file = summaries.create(of.number());
     }
     Summaries.seal(block.flip(), of.salt(), from, to);
     file.write(block, written);
@@ -95,7 +96,7 @@ final class SummaryWriter {
   /// Makes the summary durable. No more items are added to it.
   void finish() {
     try {
-      if (volume != null) {
+      if (volume != null && from != to) {
         writeBlock(volume);
       }
       if (file != null) {

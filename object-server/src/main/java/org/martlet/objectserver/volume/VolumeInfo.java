@@ -36,6 +36,12 @@ public final class VolumeInfo {
     return header.previousEnd();
   }
 
+  /// Where its records end. A successor that was begun while this volume was missing or cut short
+  /// does not say so.
+  public long endBefore(VolumeInfo next) {
+    return (next.previous() == number() && next.previousEnd() > 0) ? next.previousEnd() : size;
+  }
+
   /// The time of its creation, in ticks of 10 µs.
   public long createdTicks() {
     return header.createdTicks();

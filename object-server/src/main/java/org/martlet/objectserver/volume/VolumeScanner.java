@@ -33,6 +33,11 @@ public final class VolumeScanner {
     ///
     /// @param to exclusive
     void damaged(int volume, long from, long to) throws IOException;
+
+    /// A damaged record whose header is sound, or wrong in only one bit.
+    default void damagedEntry(DamagedEntry entry) throws IOException {
+      damaged(entry.at().volume(), entry.at().offset(), entry.at().end());
+    }
   }
 
   /// The end of a volume's records.
@@ -63,11 +68,15 @@ public final class VolumeScanner {
       Seal seal = pin.newSeal();
       long offset = from;
       while (offset < end) {
-        RecordHeader header = headerAt(window, seal, offset, end);
+        RecordHeader sound = headerAt(window, seal, offset, end);
+        RecordHeader header = sound == null ? correctedAt(window, seal, offset, end) : sound;
         if (header == null) {
           long next = nextHeader(window, seal, offset + RecordHeader.ALIGNMENT, end, 0);
           visitor.damaged(volume, offset, next < 0 ? end : next);
           offset = next < 0 ? end : next;
+        } else if (sound == null) {
+          visitor.damagedEntry(damagedEntry(window, header, header.at(volume, offset)));
+          offset += header.length();
         } else {
           visit(window, header, header.at(volume, offset), visitor);
           offset += header.length();
@@ -88,10 +97,31 @@ public final class VolumeScanner {
       ByteBuffer head = window.at(at.offset(), at.headLength());
       envelope = envelope(header, head);
     } catch (MalformedRecord e) {
-      visitor.damaged(at.volume(), at.offset(), at.end());
+      visitor.damagedEntry(damagedEntry(window, header, at));
       return;
     }
     visitor.record(header, envelope, at);
+  }
+
+  private static DamagedEntry damagedEntry(
+      ScanWindow window, RecordHeader header, RecordLocation at) throws DiskFault {
+    ByteBuffer head = window.at(at.offset(), at.headLength());
+    head.limit(Math.min(head.limit(), at.headLength()));
+    ByteBuffer bytes = head.position(header.bytes()).slice();
+    return new DamagedEntry(
+        header,
+        at,
+        Envelope.corrected(header.key(), bytes, header.envelopeCrc()).orElse(null),
+        Envelope.confirmedDataClock(bytes));
+  }
+
+  /// The header at an offset, if it is wrong in exactly one bit and its record ends within the log.
+  private static @Nullable RecordHeader correctedAt(
+      ScanWindow window, Seal seal, long offset, long end) throws DiskFault {
+    ByteBuffer bytes = window.at(offset, RecordHeader.MAX_BYTES);
+    RecordHeader header =
+        bytes.remaining() < RecordHeader.BYTES ? null : RecordHeader.corrected(bytes, seal, offset);
+    return header == null || offset + header.length() > end ? null : header;
   }
 
   private static Envelope envelope(RecordHeader header, ByteBuffer head) throws MalformedRecord {
@@ -179,7 +209,7 @@ public final class VolumeScanner {
     private long walk(long from) throws DiskFault {
       long offset = from;
       while (offset < size) {
-        RecordHeader header = headerAt(window, seal, offset, size);
+        RecordHeader header = header(offset);
         if (header == null) {
           long next = behindDamage(offset);
           if (next < 0) {
@@ -212,8 +242,14 @@ public final class VolumeScanner {
       return nextHeader(window, seal, from, size, from);
     }
 
+    private @Nullable RecordHeader header(long offset) throws DiskFault {
+      RecordHeader sound = headerAt(window, seal, offset, size);
+      return sound == null ? correctedAt(window, seal, offset, size) : sound;
+    }
+
+    /// Whether a record was written to its end. A flipped bit is damage, not the work of a crash.
     private boolean isWhole(long offset) throws DiskFault {
-      RecordHeader header = headerAt(window, seal, offset, size);
+      RecordHeader header = header(offset);
       if (header == null) {
         return false;
       }
@@ -225,7 +261,7 @@ public final class VolumeScanner {
         RecordReader.verifyBody(header, record, seal, offset);
         return true;
       } catch (MalformedRecord e) {
-        return false;
+        return SingleBitErrors.explain(header, record, seal, offset);
       }
     }
   }

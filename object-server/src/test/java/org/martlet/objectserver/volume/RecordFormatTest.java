@@ -126,6 +126,12 @@ class RecordFormatTest {
     assertThat(reader.readEnvelope(KEY, at)).isEqualTo(envelope());
   }
 
+  /// One flipped bit is no work of a crash.
+  private void spoil(long offset) throws IOException {
+    flip(offset);
+    flip(offset + 1);
+  }
+
   private void flip(long offset) throws IOException {
     try (DiskFile file = disk.openForWrite(directory.path(1))) {
       ByteBuffer one = ByteBuffer.allocate(1);
@@ -229,10 +235,10 @@ class RecordFormatTest {
     RecordLocation torn = writer.append(entry(2));
     writer.append(entry(3));
     writer.sync();
-    flip(torn.offset() + torn.headLength() + 3);
+    spoil(torn.offset() + torn.headLength() + 3);
     assertThat(endFound()).isEqualTo(torn.offset());
-    flip(torn.offset() + torn.headLength() + 3);
-    flip(torn.offset());
+    spoil(torn.offset() + torn.headLength() + 3);
+    spoil(torn.offset());
     assertThat(endFound()).isEqualTo(torn.offset());
   }
 

@@ -8,6 +8,7 @@ import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskLock;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.RecoveryReport;
@@ -63,10 +64,14 @@ public final class ClosedDevice {
   }
 
   /// Only the old index knows what a missing volume had. An opening writes that into the log.
+  ///
+  /// @throws DiskFault if the log cannot be read, which is no reason to give up the old index
   private static Optional<RecoveryReport> openAsUsual(
-      DeviceStoreConfig config, StoreEnvironment environment) {
+      DeviceStoreConfig config, StoreEnvironment environment) throws DiskFault {
     try (LogDeviceStore store = LogDeviceStore.open(config, environment)) {
       return Optional.of(store.recovery());
+    } catch (DiskFault e) {
+      throw e;
     } catch (IOException e) {
       LoggerFactory.getLogger(ClosedDevice.class).debug("the old index cannot be used", e);
       return Optional.empty();

@@ -63,8 +63,8 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
                 ? Successors.of(sound.get())
                 : Successors.of(key, found, Optional.empty()))
             .filter(any -> parts.format().keepsLosses());
-    if (found.isLive() && successor.filter(one -> !isLoss(one)).isEmpty()) {
-      keepRemains(found, sound.isPresent());
+    if (successor.map(DamagedRecords::isLoss).orElse(found.isLive())) {
+      keepRemains(found);
     }
     if (replace(key, found, successor)) {
       parts.health().faults().quarantined();
@@ -76,12 +76,9 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
     return envelope.record().state().data().loss().isPresent();
   }
 
-  /// A blob is moved as a whole.
-  private void keepRemains(IndexEntry found, boolean hasSoundEnvelope) {
-    Set<RecordLocation> places = new HashSet<>();
-    if (!hasSoundEnvelope) {
-      places.add(found.record());
-    }
+  /// A blob is moved as a whole. A rebuild and a salvage find it by the copy of its record.
+  private void keepRemains(IndexEntry found) {
+    Set<RecordLocation> places = new HashSet<>(Set.of(found.record()));
     if (found.body() instanceof BodyLocation.InRecord body) {
       places.add(body.at());
     }

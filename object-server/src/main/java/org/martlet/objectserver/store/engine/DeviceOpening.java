@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.StoreEnvironment;
 import org.martlet.objectserver.volume.BlobFiles;
 import org.martlet.objectserver.volume.KnownVolume;
+import org.martlet.objectserver.volume.RescueReader;
 import org.martlet.objectserver.volume.UnsupportedFormat;
 import org.martlet.objectserver.volume.VolumeDirectory;
 import org.martlet.objectserver.volume.VolumeInfo;
@@ -64,10 +66,13 @@ final class DeviceOpening {
   private final OpeningProgress progress;
   private final VolumeDirectory directory;
   private final DeviceHealth health;
+  private final BlobFiles blobs;
   private final Remains remains;
+  private final LogGaps gaps;
+  private boolean hasGivenUpVote;
 
   /// A device that is ready.
-  record Opened(DeviceParts parts, RecoveryReport report) {}
+  record Opened(DeviceParts parts, RecoveryReport report, LogGaps gaps, ReplayFindings findings) {}
 
   DeviceOpening(
       DeviceStoreConfig config,
@@ -87,10 +92,13 @@ final class DeviceOpening {
     this.progress = progress;
     this.directory = new VolumeDirectory(disk, config.root().resolve(VOLUMES), format.device());
     this.oldIndexes = new OldIndexes(disk, quarantine, INDEX + "-");
+    this.blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
+    this.gaps = new LogGaps(disk, quarantine, directory, environment.clock().instant());
   }
 
   Opened open() throws IOException {
     makeDirectories();
+    gaps.load(blobs.quarantinedNames());
     try {
       return bringUp();
     } catch (KeyValueFault e) {
@@ -121,6 +129,7 @@ final class DeviceOpening {
     try {
       boolean isLoaded = !rebuild && index.load();
       Log log = findLog(index, volumes, isLoaded);
+      findMissingVolumes(log, isLoaded ? Optional.of(index.position()) : Optional.empty());
       if (isLoaded && !log.isIndexUsable() && recordLosses(index, log)) {
         log = findLog(index, volumes, false);
       }
@@ -158,11 +167,12 @@ final class DeviceOpening {
     long cut = cutTail(volumes, survey.volumes(), index.position(), ends);
     if (!isLoaded
         || (survey.unreadable().isEmpty()
+            && !gaps.isAnyFilled()
             && !isAhead(index, volumes, readableEnds(survey.volumes(), ends)))) {
       return new Log(volumes, survey.volumes(), ends, cut, isLoaded);
     }
     LOG.error(
-        "the index refers to records that the log has lost: rebuilding the index from the log");
+        "the log has lost records, or has got lost ones back: rebuilding the index from the log");
     if (survey.skipped().isEmpty()) {
       return new Log(volumes, survey.volumes(), ends, cut, false);
     }
@@ -170,6 +180,34 @@ final class DeviceOpening {
     volumes.knowOnly(all);
     sealedEnds(all).forEach(ends::putIfAbsent);
     return new Log(volumes, all, ends, cut, false);
+  }
+
+  /// Finds the missing volumes that the index need not know: by their summaries, and by successors
+  /// that name bytes behind the index's position.
+  private void findMissingVolumes(Log log, Optional<LogPosition> indexed) throws IOException {
+    List<Integer> known = new ArrayList<>(directory.summaries().volumes());
+    for (VolumeInfo next : log.opened()) {
+      if (indexed.filter(at -> precedes(at, next.previous(), next.previousEnd())).isPresent()) {
+        known.add(next.previous());
+      }
+    }
+    for (int volume : known) {
+      if (log.volumes().get(volume) == null) {
+        damageFound(volume, true);
+      }
+    }
+  }
+
+  private static boolean precedes(LogPosition position, int volume, long offset) {
+    return position.volume() < volume
+        || (position.volume() == volume && position.offset() < offset);
+  }
+
+  private void damageFound(int volume, boolean isGap) throws IOException {
+    giveUpVote();
+    if (isGap) {
+      gaps.add(volume);
+    }
   }
 
   /// An index on a fast drive that is ahead of the whole log may belong to a later state of a disk
@@ -193,10 +231,15 @@ final class DeviceOpening {
     giveUpVote();
     int last = Math.max(position.volume(), ends.isEmpty() ? 0 : ends.lastKey());
     int epoch = lastEpoch(position, log, Optional.empty());
-    long end =
-        last == position.volume()
-            ? Math.max(position.offset(), ends.getOrDefault(last, 0L))
-            : ends.getOrDefault(last, 0L);
+    for (int volume : index.volumesInUse()) {
+      if (!ends.containsKey(volume)) {
+        gaps.add(volume);
+      }
+    }
+    if (hasLostItsEnd) {
+      gaps.add(position.volume());
+    }
+    long end = hasLostItsEnd ? 0 : ends.getOrDefault(last, 0L);
     return new LostRanges(index, ends)
         .record(writer(log, epoch, new LogPosition(last, end, epoch)));
   }
@@ -213,26 +256,18 @@ final class DeviceOpening {
     IndexReplay replay = replay(index, log, noted.isPresent() && !rebuilds);
 
     // Before the flush: it may need the space, and afterwards no start finds the released blobs.
-    BlobFiles blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
-    BlobSweep sweep = new BlobSweep(blobs, index);
-    boolean logIsWhole = !rebuilds && replay.damagedBytes() == 0;
-    if (remains.hasMetAny() && noted.isPresent()) {
-      // The end that was cut off may have been the acknowledged record of one of these.
-      sweep.quarantine(noted.get().ids());
+    long swept = sweepBlobs(index, replay, noted, rebuilds);
+    if (rebuilds) {
+      new BlobSweep(blobs, index).restoreReferenced();
+      replay.findings().restoreFrom(() -> new RescueReader(disk, directory, blobs));
     }
-    long swept =
-        logIsWhole && noted.isPresent() && replay.releasedBlobs().isPresent()
-            ? sweep.delete(noted.get().ids())
-                + sweep.delete(index.startKeys().removals())
-                + sweep.delete(replay.releasedBlobs().get())
-            : sweepAll(sweep, logIsWhole);
-
     progress.at("completing its index");
     boolean mayWait = format.keepsStartNotes() && index.hasSoundDigests();
     boolean computed = !mayWait && index.settleDigests(config.leafBits());
     if (replay.records() > 0 || rebuilds || computed) {
       index.flush();
     }
+    gaps.forgetFilled();
 
     Sequences sequences = new Sequences(1 + lastEpoch(index.position(), log, noted));
     BlobIds blobIds = new BlobIds(uploads, blobs, sequences, format);
@@ -256,13 +291,44 @@ final class DeviceOpening {
             new MirrorLimits(config.queue().mirrorEntries()),
             environment.clock()),
         new RecoveryReport(
-            rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept));
+            rebuilds, replay.records(), log.cutBytes(), replay.damagedBytes(), swept),
+        gaps,
+        replay.findings());
+  }
+
+  /// Removes the blobs to which nothing refers. Those that may be the last copy of something go to
+  /// quarantine.
+  private long sweepBlobs(
+      ObjectIndex index, IndexReplay replay, Optional<UploadNote.Content> noted, boolean rebuilds)
+      throws IOException {
+    BlobSweep sweep = new BlobSweep(blobs, index);
+    boolean logIsWhole = !rebuilds && replay.damagedBytes() == 0;
+    // The file of a damaged record may have come back, and a cut end may have been acknowledged.
+    boolean mayBeLast =
+        remains.hasMetAny()
+            || gaps.count() > 0
+            || index.losses().count() > 0
+            || blobs.quarantinedNames().stream().anyMatch(name -> name.startsWith("log-"));
+    if (!logIsWhole || noted.isEmpty() || replay.releasedBlobs().isEmpty()) {
+      return sweepAll(sweep, logIsWhole && !mayBeLast);
+    }
+    List<Long> suspects = new ArrayList<>(noted.get().ids());
+    suspects.addAll(index.startKeys().removals());
+    suspects.addAll(replay.releasedBlobs().get());
+    if (mayBeLast) {
+      sweep.quarantine(suspects);
+      return 0;
+    }
+    return sweep.delete(suspects);
   }
 
   /// Records may be lost, so the device must catch up before it votes. Call this before the step
   /// that hides the loss from the next start.
   private void giveUpVote() throws IOException {
-    LastPass.forgetWhole(disk, config.root(), LogDeviceStore.SERVICE);
+    if (!hasGivenUpVote) {
+      LastPass.forgetWhole(disk, config.root(), LogDeviceStore.SERVICE);
+      hasGivenUpVote = true;
+    }
   }
 
   private long sweepAll(BlobSweep sweep, boolean logIsWhole) throws IOException {
@@ -276,10 +342,12 @@ final class DeviceOpening {
   }
 
   /// A start that has written no volume may still have given out ids of blobs.
-  private static int lastEpoch(LogPosition position, Log log, Optional<UploadNote.Content> noted) {
+  /// Each missing volume at the end of the log may have had an epoch of its own.
+  private int lastEpoch(LogPosition position, Log log, Optional<UploadNote.Content> noted) {
     int ofVolumes = log.opened().stream().mapToInt(VolumeInfo::epoch).max().orElse(0);
     int ofBlobs = noted.map(note -> Sequences.epochOf(note.first())).orElse(0);
-    return Math.max(position.epoch(), Math.max(ofVolumes, ofBlobs));
+    int missing = Math.max(0, gaps.lastVolume() - position.volume());
+    return Math.max(position.epoch(), Math.max(ofVolumes, ofBlobs)) + missing;
   }
 
   private void makeDirectories() throws IOException {
@@ -335,12 +403,7 @@ final class DeviceOpening {
   private IndexReplay replay(ObjectIndex index, Log log, boolean keepsReleased) throws IOException {
     IndexReplay replay =
         new IndexReplay(
-            index,
-            new VolumeScanner(log.volumes()),
-            directory.summaries(),
-            keepsReleased,
-            this::giveUpVote,
-            remains);
+            index, log.volumes(), directory.summaries(), keepsReleased, this::damageFound, remains);
     LogPosition from = index.position();
     LogPosition end = from;
     List<VolumeInfo> left =
@@ -362,10 +425,7 @@ final class DeviceOpening {
   private static Map<Integer, Long> sealedEnds(List<VolumeInfo> found) {
     Map<Integer, Long> ends = new HashMap<>();
     for (int i = 0; i + 1 < found.size(); i++) {
-      VolumeInfo volume = found.get(i);
-      VolumeInfo next = found.get(i + 1);
-      boolean adjacent = next.previous() == volume.number();
-      ends.put(volume.number(), adjacent ? next.previousEnd() : volume.size());
+      ends.put(found.get(i).number(), found.get(i).endBefore(found.get(i + 1)));
     }
     return ends;
   }
@@ -445,6 +505,9 @@ final class DeviceOpening {
             environment.random()::nextLong,
             () -> Timestamp.of(environment.clock().instant()).ticks(),
             format::volumeVersion);
-    return new VolumeWriter(directory, log.volumes(), settings, end.volume(), end.offset());
+    // A missing volume keeps its number, so that it can come back.
+    return gaps.lastVolume() > end.volume()
+        ? new VolumeWriter(directory, log.volumes(), settings, gaps.lastVolume(), 0)
+        : new VolumeWriter(directory, log.volumes(), settings, end.volume(), end.offset());
   }
 }

@@ -15,12 +15,18 @@ import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.index.ObjectIndex.KeyedEntry;
 import org.martlet.objectserver.index.SummaryItems;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.volume.BodyLocation;
+import org.martlet.objectserver.volume.DamagedEntry;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.KnownVolume;
+import org.martlet.objectserver.volume.MalformedRecord;
 import org.martlet.objectserver.volume.RecordHeader;
+import org.martlet.objectserver.volume.RecordKind;
 import org.martlet.objectserver.volume.RecordLocation;
+import org.martlet.objectserver.volume.RecordReader;
 import org.martlet.objectserver.volume.Summaries;
 import org.martlet.objectserver.volume.VolumeScanner;
+import org.martlet.objectserver.volume.Volumes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +46,8 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final DamageListener listener;
   private final Remains remains;
   private final Set<ObjectKey> survivors = new HashSet<>();
-  private boolean hasTold;
+  private final RecordReader reader;
+  private final ReplayFindings findings = new ReplayFindings();
   private @Nullable List<Long> released;
   private IndexChange change;
   private LogPosition position;
@@ -50,15 +57,16 @@ final class IndexReplay implements VolumeScanner.Visitor {
   /// How far the current volume is done.
   private long reached;
 
-  /// Hears of damage once, before the index passes it.
+  /// Hears of damage before the index passes it.
   interface DamageListener {
-    void found() throws IOException;
+    /// @param isGap false if it is known which record the damage has hit
+    void found(int volume, boolean isGap) throws IOException;
   }
 
   /// @param keepsReleased whether the caller wants [#releasedBlobs]
   IndexReplay(
       ObjectIndex index,
-      VolumeScanner scanner,
+      Volumes volumes,
       Summaries summaries,
       boolean keepsReleased,
       DamageListener listener,
@@ -66,7 +74,8 @@ final class IndexReplay implements VolumeScanner.Visitor {
     this.remains = remains;
     this.listener = listener;
     this.index = index;
-    this.scanner = scanner;
+    this.scanner = new VolumeScanner(volumes);
+    this.reader = new RecordReader(volumes);
     this.summaries = summaries;
     this.released = keepsReleased ? new ArrayList<>() : null;
     this.change = index.change();
@@ -118,10 +127,26 @@ final class IndexReplay implements VolumeScanner.Visitor {
     if (before == null
         || (!hasSurvived(key, before, entry) && before.sequence() < entry.sequence())) {
       change.set(key, before, entry);
+      if (!isLoss(key, entry)) {
+        findings.replaced(key);
+      } else if (before != null && before.isPresent() && !before.isLoss()) {
+        findings.lost(key, before.sequence(), before.record());
+      }
     }
     position = new LogPosition(entry.record().volume(), entry.record().end(), position.epoch());
     if (change.size() >= BATCH) {
       commit();
+    }
+  }
+
+  /// A damaged fragment leaves a gone record in place of a loss record.
+  private boolean isLoss(ObjectKey key, IndexEntry entry) throws IOException {
+    try {
+      return (key.isFragment() && !entry.isPresent())
+          ? reader.readKind(key, entry.record()) == RecordKind.QUARANTINE
+          : entry.isLoss();
+    } catch (MalformedRecord damaged) {
+      return true;
     }
   }
 
@@ -141,10 +166,40 @@ final class IndexReplay implements VolumeScanner.Visitor {
   }
 
   @Override
-  public void damaged(int volume, long from, long to) {
+  public void damaged(int volume, long from, long to) throws IOException {
     LOG.error("volume {} is damaged from {} to {}: skipped", volume, from, to);
+    count(volume, from, to, true);
+  }
+
+  /// The index points to the damaged record as to any other, so whoever reads it finds the damage.
+  @Override
+  public void damagedEntry(DamagedEntry damaged) throws IOException {
+    ObjectKey key = damaged.header().key();
+    RecordLocation at = damaged.at();
+    LOG.error("the record of {} is damaged at {}", key, at);
+    count(at.volume(), at.offset(), at.end(), !damaged.isCorrected() && !key.isOfVersion());
+    IndexEntry before = change.get(key);
+    IndexEntry entry = IndexEntry.of(damaged);
+    apply(key, entry);
+    if (!damaged.isCorrected()
+        && before != null
+        && before.body() instanceof BodyLocation.InRecord(RecordLocation body)) {
+      // The damaged record may only have changed the attributes of this body.
+      remains.keep(body.volume(), body.offset(), body.end());
+    }
+    // No earlier record may be restored in its place.
+    findings.lost(key, entry.sequence(), at);
+    findings.damaged(key, Optional.ofNullable(damaged.envelope()).map(one -> one.record().path()));
+  }
+
+  private void count(int volume, long from, long to, boolean isGap) throws IOException {
+    listener.found(volume, isGap);
     damagedBytes += to - from;
     remains.keep(volume, from, to);
+  }
+
+  ReplayFindings findings() {
+    return findings;
   }
 
   /// Called when all volumes have been visited.
@@ -156,10 +211,6 @@ final class IndexReplay implements VolumeScanner.Visitor {
   }
 
   private void commit() throws IOException {
-    if (damagedBytes > 0 && !hasTold) {
-      listener.found();
-      hasTold = true;
-    }
     change.commit(position);
     if (released != null) {
       released.addAll(change.releasedBlobs());

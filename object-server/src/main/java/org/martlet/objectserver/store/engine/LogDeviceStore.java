@@ -164,7 +164,8 @@ public final class LogDeviceStore implements DeviceStore {
             config.root().resolve(DeviceOpening.QUARANTINE),
             environment.clock(),
             background.quarantine(),
-            () -> damaged.count() > 0);
+            () -> damaged.count() > 0,
+            opened.gaps());
     this.inspection =
         new StoreInspection(
             new StoreInspection.Device(
@@ -223,7 +224,7 @@ public final class LogDeviceStore implements DeviceStore {
           new LogDeviceStore(
               config, environment, lock, new Named(format, times, disk, budget), opened);
       store.passes.load();
-      store.start(environment.threads());
+      store.start(environment.threads(), opened.findings());
       return store;
     } catch (IOException | RuntimeException e) {
       lock.close();
@@ -231,8 +232,9 @@ public final class LogDeviceStore implements DeviceStore {
     }
   }
 
-  private void start(ThreadFactory threads) {
+  private void start(ThreadFactory threads, ReplayFindings findings) {
     committerThread.start();
+    findings.settle(this, reads);
     loops().forEach(loop -> loop.start(threads));
     LOG.info("{} is open: {}", config.root(), recovery);
   }

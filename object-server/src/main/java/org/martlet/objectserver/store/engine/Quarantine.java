@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 /// space.
 ///
 /// - Damaged files may be the last copies of something. So they stay while the device has a loss
-///   record, and until a later check of the cluster has missed no data. Even then, an operator has
-///   three days (a weekend) to save what is left of them, however large they are.
+///   record, and go only within a day after a later check of the cluster has missed no data. Even
+///   then, an operator has three days (a weekend) to save what is left, however large they are.
 /// - Only files with names that Martlet gives are counted and removed. No link is followed.
 /// - Data that an operator has put aside (`stale-…`, a whole device's data) is removed only by age.
 /// - Threads: one of its own does the work, as slowly as the device; [#report] never blocks.
@@ -40,11 +40,15 @@ final class Quarantine {
 
   private static final Duration KEPT_AT_ANY_SIZE = Duration.ofDays(3);
 
+  /// Other replicas may be lost after a check.
+  private static final Duration CHECK_HOLDS = Duration.ofDays(1);
+
   private final Disk disk;
   private final Path directory;
   private final InstantSource clock;
   private final DeviceStoreConfig.Quarantine limits;
   private final BooleanSupplier hasLosses;
+  private final LogGaps gaps;
   private final BackgroundLoop loop;
 
   /// The sizes of directories, which never change: there may be millions of files in them.
@@ -52,6 +56,7 @@ final class Quarantine {
 
   private volatile QuarantineReport report = QuarantineReport.NOTHING;
   private volatile Instant checked = Instant.MIN;
+  private volatile Instant checkExpires = Instant.MIN;
 
   /// @param name of the thread
   /// @param directory need not exist
@@ -61,7 +66,9 @@ final class Quarantine {
       Path directory,
       InstantSource clock,
       DeviceStoreConfig.Quarantine limits,
-      BooleanSupplier hasLosses) {
+      BooleanSupplier hasLosses,
+      LogGaps gaps) {
+    this.gaps = gaps;
     this.hasLosses = hasLosses;
     this.disk = disk;
     this.directory = directory;
@@ -75,12 +82,14 @@ final class Quarantine {
   }
 
   QuarantineReport report() {
-    return report;
+    return new QuarantineReport(report.files(), report.bytes(), gaps.count());
   }
 
   /// What was here when that check began is no last copy. A restart forgets this.
   void checked(Duration ago) {
     checked = clock.instant().minus(ago);
+    checkExpires = clock.instant().plus(CHECK_HOLDS);
+    gaps.checked(checked);
     loop.wake();
   }
 
@@ -90,6 +99,7 @@ final class Quarantine {
   /// Looks at all files, and removes old ones.
   synchronized void clean() {
     try {
+      gaps.removeExplained();
       List<Item> items = items();
       tell(items);
       List<Item> left = removeFrom(items);
@@ -103,7 +113,8 @@ final class Quarantine {
   }
 
   private void tell(List<Item> items) {
-    report = new QuarantineReport(items.size(), items.stream().mapToLong(item -> item.bytes).sum());
+    report =
+        new QuarantineReport(items.size(), items.stream().mapToLong(item -> item.bytes).sum(), 0);
   }
 
   /// @param items oldest first
@@ -119,7 +130,9 @@ final class Quarantine {
           item.limited && bytes > limits.size().bytes() && item.since.isBefore(oldEnough);
       boolean mayBeLast =
           !item.name.startsWith("index-")
-              && (hasLosses.getAsBoolean() || !item.since.isBefore(checked));
+              && (hasLosses.getAsBoolean()
+                  || !item.since.isBefore(checked)
+                  || clock.instant().isAfter(checkExpires));
       if (!mayBeLast
           && (tooMuch || item.since.isBefore(tooOld))
           && remove(directory.resolve(item.name))) {

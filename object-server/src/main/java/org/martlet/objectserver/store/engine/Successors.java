@@ -23,7 +23,7 @@ final class Successors {
   static Optional<Envelope> of(Envelope damaged) {
     ObjectRecord record = damaged.record();
     ObjectState state = record.state();
-    if (!isOfVersion(record.key()) && record.key().facet() != Facet.CHOICE) {
+    if (!record.key().isOfVersion() && record.key().facet() != Facet.CHOICE) {
       return Optional.empty();
     }
     if (state.data().isMarker()
@@ -51,14 +51,10 @@ final class Successors {
       return Optional.of(new Envelope(new ObjectRecord(key, path, whole), null, 0, 0));
     }
     Loss loss = name.isPresent() ? Loss.ATTRIBUTES : Loss.NAME;
-    return isOfVersion(key) && (name.isEmpty() || LossRecords.areKept(path, loss))
+    return key.isOfVersion() && (name.isEmpty() || LossRecords.areKept(path, loss))
         ? Optional.of(
             loss(new ObjectRecord(key, path, LossRecords.withOnlyItsClock(clocks.data(), loss)), 0))
         : Optional.empty();
-  }
-
-  private static boolean isOfVersion(ObjectKey key) {
-    return key.isOwn() || (key.facet() == Facet.VERSION && !key.isFragment());
   }
 
   /// The envelope of a loss record.

@@ -265,6 +265,7 @@ class DamageTest {
     Path second = damaged.volumes().get(1);
     if (loss == Loss.A_RECORD_AFTER_THE_INDEX) {
       damaged.flip(second, VOLUME_HEADER + 10);
+      damaged.flip(second, VOLUME_HEADER + 11);
     } else {
       damaged.flip(second, 10);
       damaged.flip(second, 600);

@@ -92,7 +92,12 @@ class LossRecordTest {
         push(store, 100, OLD);
         store.compact();
       }
-      try (LogDeviceStore store = rotten.withoutIndex().open()) {
+      try (LogDeviceStore store =
+          rotten.asAfter(CrashChoice.keepEverything()).withoutIndex().open()) {
+        assertThat(store.read(KEY).orElseThrow().record().state().data().timestamp())
+            .isEqualTo(Timestamp.ofTicks(200));
+      }
+      try (LogDeviceStore store = rotten.open()) {
         forms.add(loss(store).etag().low() + " " + loss(store).headers().get("X-Backend-Lost"));
         store.audit();
         assertThat(store.auditReport().alarms()).isEmpty();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashDisk;
@@ -18,6 +19,7 @@ import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.recon.QuarantineReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
+import org.martlet.objectserver.volume.VolumeDirectory;
 
 class QuarantineTest {
   private static final Path ROOT = Path.of("/srv/d1");
@@ -36,7 +38,12 @@ class QuarantineTest {
           () -> now,
           new DeviceStoreConfig.Quarantine(
               Duration.ofDays(30), new ByteSize(1000), Duration.ofDays(1)),
-          () -> false);
+          () -> false,
+          new LogGaps(
+              faults,
+              DIRECTORY,
+              new VolumeDirectory(faults, ROOT.resolve("volumes"), new UUID(0, 0)),
+              BEGIN));
 
   @BeforeEach
   void useTheClock() {
@@ -85,6 +92,20 @@ class QuarantineTest {
     assertThat(left()).isEmpty();
   }
 
+  @Test
+  void anOldCheckSaysNothingAboutTheOtherReplicasOfToday() throws IOException {
+    moveIn(BLOB + "01", 10);
+    pass(Duration.ofDays(1));
+    cleanAfterCheck();
+    pass(Duration.ofDays(30));
+
+    quarantine.clean();
+    assertThat(left()).hasSize(1);
+
+    cleanAfterCheck();
+    assertThat(left()).isEmpty();
+  }
+
   private List<String> left() throws IOException {
     return disk.list(DIRECTORY);
   }
@@ -97,12 +118,12 @@ class QuarantineTest {
     moveIn(BLOB + "02", 30);
 
     cleanAfterCheck();
-    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(3, 60));
+    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(3, 60, 0));
     pass(Duration.ofDays(11));
     cleanAfterCheck();
 
     assertThat(left()).containsExactly(BLOB + "02");
-    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(1, 30));
+    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(1, 30, 0));
   }
 
   @Test
@@ -134,7 +155,7 @@ class QuarantineTest {
 
     cleanAfterCheck();
     assertThat(left()).as("an operator's is not limited by size").hasSize(2);
-    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(2, 5016));
+    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(2, 5016, 0));
     pass(Duration.ofDays(31));
     cleanAfterCheck();
 
@@ -154,7 +175,7 @@ class QuarantineTest {
 
     assertThat(left()).containsExactly("index-2", "notes.txt", "rescued");
     assertThat(disk.list(DIRECTORY.resolve("rescued"))).hasSize(1);
-    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(0, 0));
+    assertThat(quarantine.report()).isEqualTo(new QuarantineReport(0, 0, 0));
   }
 
   @Test

@@ -1,0 +1,123 @@
+package org.martlet.objectserver.store.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskFull;
+import org.martlet.objectserver.volume.VolumeDirectory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The volumes of which a start could not read all entries. Nobody knows what these said, so the
+/// device may show earlier states. A gap lasts until a check of the cluster has found no damage, or
+/// until the missing bytes are back.
+///
+/// - Durability: each gap is an empty file in `quarantine/`, unless the disk has no room for it.
+/// - Threads: only a start adds gaps; [#count] and [#checked] never block.
+final class LogGaps {
+  private static final Logger LOG = LoggerFactory.getLogger(LogGaps.class);
+  private static final Pattern FILE = Pattern.compile("gap-([0-9a-f]{8})-([0-9a-f]{16})");
+
+  private final Disk disk;
+  private final Path quarantine;
+  private final VolumeDirectory volumes;
+  private final Instant opened;
+  private final Set<Gap> gaps = ConcurrentHashMap.newKeySet();
+  private final Set<Gap> filled = ConcurrentHashMap.newKeySet();
+  private volatile boolean isExplained;
+
+  /// @param size of the volume's file when the gap was found; 0 if it was missing
+  private record Gap(int volume, long size) {}
+
+  LogGaps(Disk disk, Path quarantine, VolumeDirectory volumes, Instant opened) {
+    this.disk = disk;
+    this.quarantine = quarantine;
+    this.volumes = volumes;
+    this.opened = opened;
+  }
+
+  /// @param names those in `quarantine/`
+  void load(List<String> names) throws IOException {
+    for (Matcher name : names.stream().map(FILE::matcher).filter(Matcher::matches).toList()) {
+      int volume = HexFormat.fromHexDigits(name.group(1));
+      Gap gap = new Gap(volume, HexFormat.fromHexDigitsToLong(name.group(2)));
+      (sizeOf(volume) > gap.size ? filled : gaps).add(gap);
+    }
+  }
+
+  private long sizeOf(int volume) throws IOException {
+    return disk.exists(volumes.path(volume)) ? disk.entry(volumes.path(volume)).bytes() : 0;
+  }
+
+  private Path path(Gap gap) {
+    return quarantine.resolve("gap-%08x-%016x".formatted(gap.volume, gap.size));
+  }
+
+  /// Call this before the index passes the gap.
+  void add(int volume) throws IOException {
+    Gap gap = new Gap(volume, sizeOf(volume));
+    try {
+      if (gaps.add(gap)) {
+        LOG.error("{} is missing, or has entries that cannot be read", volumes.path(volume));
+        disk.create(path(gap)).close();
+        disk.syncDirectory(quarantine);
+      }
+    } catch (DiskFull e) {
+      LOG.warn("the disk has no room for {}, so a restart forgets it", path(gap));
+    }
+  }
+
+  /// Whether a volume that was missing or cut short is back. Then the index must be rebuilt, or
+  /// compaction would take the volume for garbage.
+  boolean isAnyFilled() {
+    return !filled.isEmpty();
+  }
+
+  /// Call this when the rebuilt index is durable.
+  void forgetFilled() throws IOException {
+    remove(filled);
+  }
+
+  /// The number of the newest volume that has a gap; 0 for none.
+  int lastVolume() {
+    return gaps.stream().mapToInt(Gap::volume).max().orElse(0);
+  }
+
+  int count() {
+    return isExplained ? 0 : (int) gaps.stream().mapToInt(Gap::volume).distinct().count();
+  }
+
+  /// A check that began at this moment has found no damage.
+  void checked(Instant begun) {
+    if (!begun.isBefore(opened)) {
+      isExplained = true;
+    }
+  }
+
+  /// Removes the files of the gaps that a check has explained.
+  void removeExplained() throws IOException {
+    if (isExplained) {
+      for (Gap gap : gaps) {
+        if (sizeOf(gap.volume) == 0) {
+          volumes.summaries().delete(gap.volume);
+        }
+      }
+      remove(gaps);
+    }
+  }
+
+  private void remove(Set<Gap> ended) throws IOException {
+    for (Gap gap : List.copyOf(ended)) {
+      disk.delete(path(gap));
+      disk.syncDirectory(quarantine);
+      ended.remove(gap);
+    }
+  }
+}

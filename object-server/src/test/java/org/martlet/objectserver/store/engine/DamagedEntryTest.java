@@ -1,0 +1,213 @@
+package org.martlet.objectserver.store.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.disk.CrashChoice;
+import org.martlet.common.disk.DiskFile;
+import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.DueTargets;
+import org.martlet.objectserver.store.Mutation;
+import org.martlet.objectserver.store.MutationOutcome;
+import org.martlet.objectserver.store.OpenObject;
+import org.martlet.objectserver.store.Precondition;
+import org.martlet.objectserver.store.StoreFault;
+import org.martlet.objectserver.store.StoredObject;
+import org.martlet.objectserver.volume.VolumeInfo;
+
+/// Log entries that are damaged before the index has them, and the way back from quarantine.
+class DamagedEntryTest {
+  private static final byte[] OLD = Samples.body(1, 40);
+  private static final byte[] NEW = Samples.body(2, 40);
+  private static final byte[] LARGE = Samples.body(3, 70_000);
+  private static final ObjectKey KEY = Samples.key(1);
+  private static final long ENTRY = VolumeInfo.FIRST_RECORD;
+
+  private final Machine machine = Machine.ofNewestFormat();
+  private ObjectRecord newest;
+
+  enum Change {
+    PUT,
+    BLOB,
+    POST,
+    REGISTER,
+    DELETE;
+
+    MutationOutcome make(LogDeviceStore store) throws IOException {
+      return switch (this) {
+        case PUT -> store.submit(Samples.put(1, 200, NEW)).join();
+        case BLOB -> Samples.putBlob(store, 1, 200, LARGE);
+        case POST -> store.submit(Samples.post(1, 200, false)).join();
+        case REGISTER -> store.submit(Samples.tags(KEY, Samples.at(100), 200)).join();
+        case DELETE -> store.submit(Samples.delete(1, 200)).join();
+      };
+    }
+  }
+
+  /// The change is the first entry of the last volume.
+  private Machine crashAfter(Change change, boolean isLast) throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(1, 100, OLD)).join();
+    }
+    try (LogDeviceStore store = machine.open()) {
+      change.make(store);
+      newest = store.read(KEY).orElseThrow().record();
+      if (!isLast) {
+        store.submit(Samples.put(2, 300, NEW)).join();
+      }
+      machine.disk.syncDirectory(Machine.ROOT.resolve("summaries"));
+      return machine.asAfter(CrashChoice.keepNothing());
+    }
+  }
+
+  private static Path volume(Machine of) {
+    return of.volumes().getLast();
+  }
+
+  /// Empty if the read fails, or finds a loss record or nothing.
+  private static Optional<ObjectRecord> served(LogDeviceStore store) throws IOException {
+    try {
+      store.open(KEY).ifPresent(OpenObject::close);
+    } catch (StoreFault.Damaged e) {
+      assertThat(e).hasMessageContaining("damaged");
+    }
+    return store
+        .read(KEY)
+        .map(StoredObject::record)
+        .filter(record -> record.state().data().loss().isEmpty());
+  }
+
+  private static LogDeviceStore rebuilt(Machine machine) throws IOException {
+    ClosedDevice.rebuildIndex(Machine.config(), machine.environment(Machine.CLUSTER));
+    return machine.open();
+  }
+
+  @Tag("engine")
+  @ParameterizedTest
+  @EnumSource
+  void noFlippedBitShowsTheEarlierStateAndARebuildBringsBackWhatIsLeft(Change change)
+      throws IOException {
+    Machine crashed = crashAfter(change, true);
+    int entryEnd = machine.disk.contents().get(volume(machine)).length;
+    int unrestored = 0;
+    for (long at = ENTRY; at < entryEnd; at += 4) {
+      Machine rotten = crashed.asAfter(CrashChoice.keepEverything());
+      rotten.flip(volume(rotten), at);
+      try (LogDeviceStore store = rotten.open()) {
+        assertThat(served(store).orElse(newest)).as("byte %d", at).isEqualTo(newest);
+        store.audit();
+        assertThat(store.losses().count()).isEqualTo(change == Change.DELETE ? 0 : 1);
+      }
+      try (LogDeviceStore store = rebuilt(rotten)) {
+        assertThat(served(store).orElse(newest)).as("byte %d", at).isEqualTo(newest);
+        unrestored += (int) store.losses().count();
+        Checks.isConsistent(store);
+      }
+    }
+    assertThat(unrestored).isEqualTo(change == Change.PUT ? NEW.length / 4 : 0);
+  }
+
+  private static void erase(Machine machine, long from, int length) throws IOException {
+    try (DiskFile file = machine.disk.openForWrite(volume(machine))) {
+      file.write(ByteBuffer.allocate(length), from);
+      file.force(true);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anEntryWithoutItsEnvelopeLeavesALossRecordThatAnySoundReplicaReplaces(Change change)
+      throws IOException {
+    Machine crashed = crashAfter(change, false);
+    // The first loses the clocks too, and the second only the name.
+    for (int from : new int[] {66, 170}) {
+      Machine rotten = crashed.asAfter(CrashChoice.keepEverything());
+      erase(rotten, ENTRY + from, 10);
+      try (LogDeviceStore store = rotten.open()) {
+        assertThat(store.losses().first(9)).hasSize(1);
+        assertThat(served(store)).isEmpty();
+      }
+      try (LogDeviceStore store = rebuilt(rotten)) {
+        assertThat(served(store)).isEmpty();
+        assertThat(store.quarantine().gaps()).isZero();
+        byte[] body = change == Change.PUT ? NEW : change == Change.BLOB ? LARGE : OLD;
+        store
+            .submit(
+                new Mutation.Apply(
+                    newest,
+                    newest.state().isLive() ? Optional.of(Samples.inline(body)) : Optional.empty(),
+                    Precondition.NONE,
+                    DueTargets.NONE))
+            .join();
+        assertThat(served(store)).contains(newest);
+      }
+    }
+  }
+
+  @Test
+  void anEntryWithoutItsHeaderIsAGapUntilACheckThatBeganLater() throws IOException {
+    Machine crashed = crashAfter(Change.DELETE, false);
+    erase(crashed, ENTRY, 64);
+    crashed.open().close();
+    try (LogDeviceStore store = crashed.open()) {
+      store.checked(Duration.ofSeconds(1));
+      assertThat(store.quarantine().gaps()).isOne();
+      store.checked(Duration.ZERO);
+      assertThat(store.quarantine().gaps()).isZero();
+    }
+  }
+
+  @Test
+  void aVolumeThatNoIndexKnewKeepsItsNumberAndComesBack() throws IOException {
+    Machine crashed = crashAfter(Change.BLOB, false);
+    Path volume = volume(crashed);
+    Path away = Machine.ROOT.resolve("away");
+    crashed.disk.rename(volume, away);
+    try (LogDeviceStore store = crashed.open()) {
+      assertThat(store.quarantine().gaps()).isOne();
+      store.submit(Samples.put(2, 400, OLD)).join();
+    }
+    assertThat(crashed.volumes()).doesNotContain(volume);
+    crashed.disk.rename(away, volume);
+
+    try (LogDeviceStore store = crashed.open()) {
+      assertThat(store.quarantine().gaps()).isZero();
+      assertThat(served(store)).contains(newest);
+      assertThat(store.read(Samples.key(2)).orElseThrow().record())
+          .isEqualTo(Samples.record(2, 400, OLD));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBodyComesBackFromQuarantineWhenItsVolumeIsCompacted(boolean isBlob) throws IOException {
+    crashAfter(isBlob ? Change.BLOB : Change.PUT, true);
+    Path volume = volume(machine);
+    // The footer of the blob, or the name in the envelope.
+    Path file =
+        isBlob ? machine.files(path -> path.toString().contains("/blobs/")).getFirst() : volume;
+    machine.flip(file, isBlob ? LARGE.length + 1 : ENTRY + 170);
+    try (LogDeviceStore store = machine.open()) {
+      assertThatThrownBy(() -> store.open(KEY)).isInstanceOf(StoreFault.Damaged.class);
+      store.compact();
+    }
+    assertThat(machine.volumes()).doesNotContain(volume);
+
+    try (LogDeviceStore store = rebuilt(machine);
+        OpenObject object = store.open(KEY).orElseThrow()) {
+      assertThat(object.object().record()).isEqualTo(newest);
+      assertThat(Samples.bodyOf(object, 9000)).isEqualTo(isBlob ? LARGE : NEW);
+    }
+  }
+}
