@@ -1,7 +1,10 @@
 package org.martlet.remote.s3;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.google.common.base.Preconditions;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,9 +31,14 @@ public record PeerRequest(byte[] message, Body body) {
   /// Marks a reply, which the success page of a reverse proxy must not pass for.
   public static final String REPLY_TYPE = "application/vnd.martlet.replica";
 
+  /// The number of the protocol between sites. A site takes requests only with its own number, so
+  /// raise it when a release changes a message or a reply. Sites that name none have number 1.
+  public static final int PROTOCOL = 2;
+
   private static final String FRAME = "x-amz-martlet-message";
-  private static final Pattern LENGTH_AND_DIGEST =
-      Pattern.compile("([1-9]\\d{0,8}) ([0-9a-f]{64})");
+  private static final Pattern FRAME_FIELDS =
+      Pattern.compile(
+          "(?:(?<protocol>\\d{1,9}) )?(?<length>[1-9]\\d{0,8}) (?<digest>[0-9a-f]{64})");
 
   /// Up to this length a request goes in one piece, which is repeated if a kept connection is
   /// closed.
@@ -42,7 +50,8 @@ public record PeerRequest(byte[] message, Body body) {
   /// @return the reply
   /// @throws HttpFault if the body cannot be read, for which the destination is not to blame
   public byte[] send(S3Writes writes, String account, String bucket) throws SourceFault, HttpFault {
-    Headers headers = Headers.of(FRAME, message.length + " " + Sha256.hex(message));
+    Headers headers =
+        Headers.of(FRAME, PROTOCOL + " " + message.length + " " + Sha256.hex(message));
     if (!account.isEmpty()) {
       headers.set("x-amz-expected-bucket-owner", account);
     }
@@ -66,6 +75,10 @@ public record PeerRequest(byte[] message, Body body) {
           SourceFault.Kind.REFUSED,
           "the destination cannot take replicas yet: upgrade it, and run 'martlet finalize' there");
     }
+    // A site of protocol 1 cannot read the header, and names it in its error.
+    if (reply.status() == 400 && ErrorReply.of(reply).message().startsWith(FRAME)) {
+      throw reply.fault(SourceFault.Kind.UNAVAILABLE, mismatch(PROTOCOL, 1));
+    }
     if (!reply.isSuccess()) {
       throw S3Writes.fault(reply);
     }
@@ -75,17 +88,32 @@ public record PeerRequest(byte[] message, Body body) {
     return reply.content();
   }
 
+  /// Explains why a received request must wait if its sender speaks another protocol.
+  ///
+  /// @throws IllegalArgumentException if it announces no message
+  public static Optional<String> otherProtocol(Headers headers) {
+    int sender = Integer.parseInt(requireNonNullElse(frame(headers).group("protocol"), "1"));
+    return sender == PROTOCOL ? Optional.empty() : Optional.of(mismatch(sender, PROTOCOL));
+  }
+
+  private static String mismatch(int source, int destination) {
+    return "the source speaks replication protocol %d, and the destination %d: upgrade the %s. Changes wait until then"
+        .formatted(source, destination, source < destination ? "source" : "destination");
+  }
+
   /// The length of the message that a received request announces.
   ///
   /// @throws IllegalArgumentException if it has none
   public static int messageLength(Headers headers) {
-    return Integer.parseInt(frame(headers).group(1));
+    return Integer.parseInt(frame(headers).group("length"));
   }
 
   private static Matcher frame(Headers headers) {
-    Matcher frame = LENGTH_AND_DIGEST.matcher(headers.getOr(FRAME, ""));
+    Matcher frame = FRAME_FIELDS.matcher(headers.getOr(FRAME, ""));
     Preconditions.checkArgument(
-        frame.matches(), "%s must have the length and the SHA-256 of the message.", FRAME);
+        frame.matches(),
+        "The header %s must have the protocol, the length and the SHA-256 of the message.",
+        FRAME);
     return frame;
   }
 
@@ -109,7 +137,7 @@ public record PeerRequest(byte[] message, Body body) {
       chunk.release();
     }
     Preconditions.checkArgument(
-        Sha256.hex(message.array()).equals(frame(headers).group(2)),
+        Sha256.hex(message.array()).equals(frame(headers).group("digest")),
         "The message has another SHA-256 than its header.");
     return new PeerRequest(
         message.array(), new Joined(Chunk.of(beyond), whole, whole.length() - length));

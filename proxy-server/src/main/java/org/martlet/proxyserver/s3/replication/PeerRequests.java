@@ -2,6 +2,7 @@ package org.martlet.proxyserver.s3.replication;
 
 import com.google.common.base.Preconditions;
 import java.io.IOException;
+import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
@@ -43,6 +44,11 @@ public record PeerRequests(Receiver receiver, SharedMemory memory) {
   private static PeerRequest read(RequestContext request, SharedMemory.Part part)
       throws IOException {
     try {
+      Optional<String> otherProtocol = PeerRequest.otherProtocol(request.headers());
+      if (otherProtocol.isPresent()) {
+        // Sources of every protocol keep a change that gets this status, and send it again.
+        throw new S3Exception(ErrorCode.SERVICE_UNAVAILABLE, otherProtocol.get());
+      }
       int length = PeerRequest.messageLength(request.headers());
       Preconditions.checkArgument(
           length <= Peer.MAX_MESSAGE, "A message has up to %s bytes.", Peer.MAX_MESSAGE);
