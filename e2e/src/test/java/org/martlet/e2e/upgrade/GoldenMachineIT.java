@@ -14,7 +14,7 @@ import org.martlet.e2e.machine.Machine;
 /// Guards the stored formats together, also in a checkout that cannot build an earlier release.
 class GoldenMachineIT {
   @ParameterizedTest
-  @ValueSource(strings = {"67902676", "c6388556"})
+  @ValueSource(strings = {"67902676", "c6388556", "3bece12b8"})
   void servesTheHomeAndDisksOfAnEarlierRelease(String commit, @TempDir Path root)
       throws IOException {
     GoldenMachine.unpack(commit, root);
