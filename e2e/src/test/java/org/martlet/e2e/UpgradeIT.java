@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,8 +24,7 @@ import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.upgrade.OldRelease;
 import org.martlet.keymanager.KeyFile;
 
-/// From a release without encryption and erasure coding to this one, and what its servers do if
-/// they come back.
+/// From a release without encryption and erasure coding to this one, on a cluster made by hand.
 @Tag("upgrades")
 class UpgradeIT {
   private static final Path NEW = MartletProcess.home();
@@ -59,7 +57,7 @@ class UpgradeIT {
   private NodeCluster cluster;
 
   @Test
-  void noServerOfTheEarlierReleaseHandsOutCiphertext() throws IOException {
+  void encryptionBeginsWithFinalizeAndTheEarlierReleaseThenRefusesTheDisks() throws IOException {
     try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
       cluster = started;
       KeyFile.create(root.resolve("proxy/keys"));
@@ -67,24 +65,23 @@ class UpgradeIT {
       client.createContainer("c");
       must(201, client.put("/c/plain", BODY));
       must(201, client.put("/c/plain-dynamic", NOTHING, "X-Object-Manifest", "c/secret"));
+      upgradeAllTogether();
       encryptionBeginsWithFinalize();
-      anOldProxyGivesErrorsAndDamagesNothing();
+      plainAndEncryptedObjectsAreReadTogether();
       anOldNodeRefusesItsDevice();
-      anOldNodeWithANewDiskGetsNothingEncrypted();
     }
   }
 
   @Test
-  void afterARollingUpgradeOldObjectsAreCodedInPlaceWhileClientsWork() throws Exception {
+  void afterAnUpgradeOldObjectsAreCodedInPlaceWhileClientsWork() throws Exception {
     try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
       cluster = started;
       storeOldObjects();
       List<String> before = whatClientsSee();
-      underLoad(() -> roll("node1", "node2"));
-      cluster.restartFrom(NEW, "proxy");
+      upgradeAllTogether();
+      assertThat(whatClientsSee()).isEqualTo(before);
       underLoad(
           () -> {
-            roll("node1-listings", "node3");
             assertThat(martlet("finalize")).contains("format 5");
             addErasurePolicy();
           });
@@ -98,8 +95,6 @@ class UpgradeIT {
       cluster.kill("node2");
       assertThat(whatClientsSee()).isEqualTo(before);
       assertThat(martlet("where", "/AUTH_test/c/plain")).contains("2 of 3 fragments", "NO more");
-      cluster.restartFrom(NEW, "node2");
-      oldServersTakeNoCodedRecordForAnEmptyObject();
     }
   }
 
@@ -178,6 +173,11 @@ class UpgradeIT {
     return body;
   }
 
+  private void upgradeAllTogether() {
+    cluster.processes().forEach(MartletProcess::stop);
+    cluster.restartFrom(NEW, "node1", "node1-listings", "node2", "node3", "proxy");
+  }
+
   private void roll(String... processes) {
     for (String process : processes) {
       cluster.process(process).stop();
@@ -207,37 +207,14 @@ class UpgradeIT {
         .contains("3 of 3 fragments of its body are sound");
   }
 
-  private void oldServersTakeNoCodedRecordForAnEmptyObject() throws IOException {
-    Path device = withNewDisk("node3");
-    withoutPolicies("node3");
-    cluster.restartFrom(old, "node3");
-    must(201, cluster.client().put("/c/later", BODY));
-    replicateUntil(device, "plain-link");
-    assertThat(volumes(device)).doesNotContain("Sysmeta-Coded");
-
-    withoutPolicies("proxy");
-    SwiftClient client = proxy(old);
-    mustFail(client.get("/c/plain"));
-    mustFail(client.copy("/c/plain", "Destination", "c/copy"));
-  }
-
-  private void withoutPolicies(String machine) throws IOException {
-    Path file = root.resolve(machine + "/cluster.toml");
-    Files.writeString(file, Files.readString(file).replace(POLICIES, ""));
-  }
-
   private void encryptionBeginsWithFinalize() throws IOException {
-    cluster.restartFrom(NEW, "node1", "node2");
-    SwiftClient client = proxy(NEW);
+    Files.writeString(
+        root.resolve("proxy/proxy-server.toml"), ENCRYPTION, StandardOpenOption.APPEND);
+    roll("proxy");
+    SwiftClient client = cluster.client();
     assertThat(must(501, client.put("/c/secret", BODY)))
         .asString(UTF_8)
         .contains("martlet finalize");
-    assertThat(martlet("finalize")).contains("its server is of an older", "nothing was changed");
-    cluster.restartFrom(NEW, "node3");
-    assertThat(martlet("finalize"))
-        .contains("container server is of an older", "nothing was changed");
-    cluster.restartFrom(NEW, "node1-listings");
-    must(501, client.put("/c/secret", BODY));
     assertThat(martlet("finalize")).contains("format 5");
     assertThat(martlet("status")).doesNotContain("martlet finalize");
     Waiting.await(
@@ -250,25 +227,12 @@ class UpgradeIT {
     must(201, client.put("/c/dynamic", NOTHING, "X-Object-Manifest", "c/secret"));
   }
 
-  private void anOldProxyGivesErrorsAndDamagesNothing() throws IOException {
-    SwiftClient client = proxy(old);
-    assertThat(must(200, client.get("/c/plain"))).isEqualTo(BODY);
-    mustFail(client.post("/c/secret", "X-Object-Meta-Color", "red"));
-    mustFail(client.post("/c/dynamic"));
-    List<String> objects = List.of("/c/secret", "/c/static", "/c/dynamic", "/c/plain-dynamic");
-    for (String object : objects) {
-      mustFail(client.get(object));
-      mustFail(client.get(object, "Range", "bytes=0-9"));
-      mustFail(client.copy(object, "Destination", "c/copy"));
-    }
-    mustFail(client.get("/c/static?multipart-manifest=get"));
-    assertThat(must(200, client.get("/c/plain"))).isEqualTo(BODY);
-
-    client = proxy(NEW);
-    must(404, client.get("/c/copy"));
+  private void plainAndEncryptedObjectsAreReadTogether() throws IOException {
+    SwiftClient client = cluster.client();
     assertThat(client.head("/c/secret").headers().firstValue("X-Object-Meta-Color"))
         .contains("blue");
-    for (String object : objects) {
+    for (String object :
+        List.of("/c/plain", "/c/secret", "/c/static", "/c/dynamic", "/c/plain-dynamic")) {
       assertThat(must(200, client.get(object))).isEqualTo(BODY);
     }
   }
@@ -278,58 +242,6 @@ class UpgradeIT {
         .launchFrom(old, "node3")
         .await(Pattern.compile("has format 5; this program knows up to 2"));
     cluster.kill("node3");
-  }
-
-  private void anOldNodeWithANewDiskGetsNothingEncrypted() throws IOException {
-    Path device = withNewDisk("node3");
-    cluster.restartFrom(old, "node3");
-    SwiftClient client = proxy(NEW);
-    must(201, client.put("/c/later", BODY));
-    must(201, client.put("/c/later-small", new byte[1]));
-    must(202, client.post("/c/secret", "X-Object-Meta-Color", "green"));
-    replicateUntil(device, "plain-dynamic");
-    assertThat(volumes(device)).doesNotContain("Sysmeta-Crypto");
-
-    cluster.restartFrom(NEW, "node3");
-    replicateUntil(device, "later-small");
-    assertThat(volumes(device)).contains("Sysmeta-Crypto");
-  }
-
-  private Path withNewDisk(String node) throws IOException {
-    cluster.kill(node);
-    Path device = root.resolve(node + "/devices/d1");
-    Files.move(device, root.resolve("removed"));
-    ObjectServerProcess.initDevices(cluster.clusterFile(), List.of(Files.createDirectory(device)));
-    return device;
-  }
-
-  private void replicateUntil(Path device, String name) {
-    Waiting.await(
-        name + " on " + device,
-        () -> {
-          martlet("replication", "pass");
-          return volumes(device).contains(name);
-        });
-  }
-
-  private static String volumes(Path device) throws IOException {
-    StringBuilder bytes = new StringBuilder();
-    try (Stream<Path> files = Files.list(device.resolve("volumes"))) {
-      for (Path file : files.toList()) {
-        bytes.append(Files.readString(file, StandardCharsets.ISO_8859_1));
-      }
-    }
-    return bytes.toString();
-  }
-
-  /// Restarts the proxy. A new one encrypts everything.
-  private SwiftClient proxy(Path release) throws IOException {
-    Path file = root.resolve("proxy/proxy-server.toml");
-    Files.writeString(
-        file,
-        Files.readString(file).replace(ENCRYPTION, "") + (release.equals(NEW) ? ENCRYPTION : ""));
-    cluster.restartFrom(release, "proxy");
-    return cluster.client();
   }
 
   private String martlet(String... arguments) {
@@ -342,9 +254,5 @@ class UpgradeIT {
   private static byte[] must(int status, HttpResponse<byte[]> response) {
     assertThat(response.statusCode()).as("%s", response.request()).isEqualTo(status);
     return response.body();
-  }
-
-  private static void mustFail(HttpResponse<byte[]> response) {
-    assertThat(response.statusCode()).as("%s", response.request()).isIn(409, 501, 503);
   }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.machine.Machine;
@@ -29,6 +30,7 @@ final class Load implements AutoCloseable {
   private final String user;
   private final String bucket;
   private final ReentrantLock lock = new ReentrantLock(true);
+  private final Condition resumed = lock.newCondition();
   private final Map<String, Content> acknowledged = new TreeMap<>();
   private final Map<String, String> etags = new TreeMap<>();
   private final AtomicInteger rounds = new AtomicInteger();
@@ -59,9 +61,15 @@ final class Load implements AutoCloseable {
       proxies.forEach(User::close);
       proxies = next;
       phase++;
+      resumed.signal();
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Lets running requests end, and sends no more until [#use] names machines.
+  void pause() {
+    use(List.of());
   }
 
   /// Waits until every kind of request was sent once more, and throws the failure of any so far.
@@ -73,12 +81,16 @@ final class Load implements AutoCloseable {
     }
   }
 
-  private Void work() throws IOException {
+  private Void work() throws IOException, InterruptedException {
     while (!isOver) {
       lock.lock();
       try {
-        round(rounds.get());
-        rounds.incrementAndGet();
+        if (!proxies.isEmpty()) {
+          round(rounds.get());
+          rounds.incrementAndGet();
+        } else if (!isOver) {
+          resumed.await();
+        }
       } finally {
         lock.unlock();
       }
@@ -148,10 +160,7 @@ final class Load implements AutoCloseable {
   @Override
   public void close() throws InterruptedException, ExecutionException {
     isOver = true;
-    try {
-      work.get();
-    } finally {
-      use(List.of());
-    }
+    pause();
+    work.get();
   }
 }

@@ -13,23 +13,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess;
+import org.martlet.e2e.MartletProcess.Finished;
 import org.martlet.e2e.machine.Machine;
 
-/// Three machines of an earlier release get this build one after the other, as
-/// `docs/run/upgrade.md` says, while two tenants work.
-class RollingUpgradeIT {
+/// Three machines of an earlier generation get this build together, as `docs/run/upgrade.md` says.
+/// Two tenants work whenever the manual promises service, and none of their requests may fail.
+class ClusterUpgradeIT {
   /// The machines take turns with these. `.ci/release` names the installed files of a release.
   private static final List<Path> NEW =
       Stream.of(System.getProperty("upgrade.to", MartletProcess.home().toString()).split(","))
           .map(Path::of)
           .toList();
 
+  private static final String STOP_ALL = "stop Martlet on all machines";
+
   private final List<Machine> machines = new ArrayList<>();
   private final Logins logins = new Logins();
   @TempDir private Path root;
   private Path old;
+  private List<Load> loads;
   private List<String> before;
   private Upload completed;
   private Upload open;
@@ -37,24 +43,37 @@ class RollingUpgradeIT {
   @Test
   @Tag("gate")
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // with the first build of the old release
-  void clientsNoticeNothingOfARollingUpgrade() throws Exception {
-    upgradeFrom("c6388556");
+  void generationsRefuseEachOtherAndOneGenerationRestartsWithoutAnOutage() throws Exception {
+    play(
+        "3bece12b8",
+        () -> {
+          upgradeOneMachineAlone();
+          upgradeAllTogether();
+          for (Machine machine : machines) {
+            restart(machine);
+          }
+        });
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"67902676", "c6388556"})
   @Tag("upgrades")
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  void norOfOneThatChangesTheDiskFormat() throws Exception {
-    upgradeFrom("67902676");
+  void allThatAnOlderReleaseHasStoredSurvives(String commit) throws Exception {
+    play(commit, this::upgradeAllTogether);
+  }
+
+  private interface Upgrade {
+    void run() throws Exception;
   }
 
   /// `.ci/run` builds the commit beforehand.
-  private void upgradeFrom(String commit) throws Exception {
+  private void play(String commit, Upgrade upgrade) throws Exception {
     old = OldRelease.of(commit);
     try {
       makeCluster();
       store(machines.getFirst());
-      upgradeUnderLoad(commit);
+      underLoad(upgrade);
     } catch (Exception | AssertionError e) {
       machines.forEach(machine -> System.err.println(machine.warnings()));
       throw e;
@@ -77,7 +96,7 @@ class RollingUpgradeIT {
     }
     first.must("cluster", "apply", "--yes", "--erasure=4+2", "--default");
     first.awaitHealth();
-    checkReleases(0);
+    assertThat(first.runningJar()).isEqualTo(jarOf(old));
   }
 
   private void store(Machine machine) throws IOException {
@@ -111,21 +130,12 @@ class RollingUpgradeIT {
                 .contains("6 of 6 fragments of its body are sound"));
   }
 
-  private void upgradeUnderLoad(String commit) throws Exception {
+  private void underLoad(Upgrade upgrade) throws Exception {
     try (Load photos = Load.start(logins, User.ANN, "encrypted-load", machines);
         Load books = Load.start(logins, User.EVE, "plain-load", machines)) {
-      List<Load> loads = List.of(photos, books);
-      awaitProgress(loads);
-      for (int n = 0; n < machines.size(); n++) {
-        upgrade(machines.get(n), loads);
-        checkReleases(n + 1);
-        if (n == 0) {
-          checkRefusals(machines.getFirst(), commit);
-        }
-        // The proxy that is new now, and an old one while there is one.
-        checkData(machines.get(n));
-        checkData(machines.get((n + 1) % machines.size()));
-      }
+      loads = List.of(photos, books);
+      awaitProgress();
+      upgrade.run();
       Machine last = machines.getLast();
       assertThat(last.run("status").output()).doesNotContain("different versions");
       last.must("finalize");
@@ -138,7 +148,7 @@ class RollingUpgradeIT {
         open.complete(ann.s3());
         open.check(ann.s3());
       }
-      awaitProgress(loads);
+      awaitProgress();
       checkData(last);
       last.must("fsck", "--bytes");
       for (Load load : loads) {
@@ -147,53 +157,76 @@ class RollingUpgradeIT {
     }
   }
 
-  /// While the others are not upgraded.
-  private void checkRefusals(Machine upgraded, String commit) {
-    assertThat(upgraded.run("status").output()).contains("different versions");
-    for (String line :
-        List.of("config set read_only.read_only true", "segments --parts --delete")) {
-      assertThat(upgraded.run(line.split(" ")).output())
-          .containsIgnoringCase("upgrade them first")
-          .contains("127.0.50.3");
+  /// An operator overlooks the upgrade step. The two other machines go on serving.
+  private void upgradeOneMachineAlone() throws Exception {
+    Machine first = machines.getFirst();
+    Machine last = machines.getLast();
+    last.install(newRelease(machines.indexOf(last)));
+    for (String command : List.of("cluster may-stop", "users list")) {
+      mustBeRefused(last.run(command), "an earlier protocol generation", STOP_ALL);
     }
-    boolean knowsGroups = commit.equals("c6388556");
-    assertThat(
-            upgraded
-                .run("groups", "disable", "nobody", "--account", "photos")
-                .output()
-                .contains("Upgrade them first"))
-        .as("whether the disabling of a group is refused")
-        .isNotEqualTo(knowsGroups);
+    loads.forEach(load -> load.use(without(last)));
+    last.stop();
+    last.serve();
+    awaitProgress();
+
+    mustBeRefused(last.run("status"), "another protocol generation", first.name(), STOP_ALL);
+    mustBeRefused(first.run("cluster may-stop"), "does not speak protocol generation", STOP_ALL);
+    mustBeRefused(
+        first.run("users list --auth", last.url() + "/auth/v1.0"), "and the command another one");
+
+    // The two machines that are left would be a majority if either accepted the other.
+    loads.forEach(Load::pause);
+    machines.get(1).stop();
+    for (Machine alone : List.of(first, last)) {
+      try (User eve = logins.at(alone, User.EVE)) {
+        User.must(503, eve.swift().put("/without-a-majority", new byte[0]));
+      }
+    }
   }
 
-  private void upgrade(Machine machine, List<Load> loads) throws Exception {
+  private static void mustBeRefused(Finished command, String... words) {
+    assertThat(command.output()).contains(words).doesNotContain("secret");
+    assertThat(command.exitCode()).as(command.output()).isNotZero();
+  }
+
+  private void upgradeAllTogether() throws Exception {
+    loads.forEach(Load::pause);
+    machines.stream().filter(Machine::isAlive).forEach(Machine::stop);
+    machines.forEach(machine -> machine.install(newRelease(machines.indexOf(machine))));
+    Machine.start(machines);
+    machines.forEach(Machine::awaitHealth);
+    loads.forEach(load -> load.use(machines));
+    for (Machine machine : machines) {
+      assertThat(machine.runningJar()).isEqualTo(jarOf(newRelease(machines.indexOf(machine))));
+      checkData(machine);
+    }
+    awaitProgress();
+  }
+
+  private void restart(Machine machine) throws Exception {
     List<Machine> others = without(machine);
     loads.forEach(load -> load.use(others));
-    machine.install(newRelease(machines.indexOf(machine)));
     machine.stop();
-    awaitProgress(loads);
+    awaitProgress();
     // Two of each body's six fragments are away.
     checkData(others.getFirst());
     machine.serve();
     machine.awaitHealth();
     loads.forEach(load -> load.use(machines));
-    awaitProgress(loads);
+    awaitProgress();
   }
 
-  private static void awaitProgress(List<Load> loads) throws Exception {
+  private void awaitProgress() throws Exception {
     for (Load load : loads) {
       load.awaitProgress();
     }
   }
 
-  private void checkReleases(int upgraded) throws IOException {
-    for (int n = 0; n < machines.size(); n++) {
-      Path release = n < upgraded ? newRelease(n) : old;
-      Path dist =
-          release.equals(MartletProcess.home()) ? release.resolve("launcher/target/dist") : release;
-      assertThat(machines.get(n).runningJar())
-          .isEqualTo(dist.resolve("lib/martlet.jar").toRealPath());
-    }
+  private static Path jarOf(Path release) throws IOException {
+    Path dist =
+        release.equals(MartletProcess.home()) ? release.resolve("launcher/target/dist") : release;
+    return dist.resolve("lib/martlet.jar").toRealPath();
   }
 
   private static Path newRelease(int machine) {
