@@ -23,7 +23,8 @@ regions:
 
 image:
   repository: martlet
-  # Default: the chart's appVersion.
+  # Default: the chart's appVersion. For a release with another protocol generation, all pods must restart together:
+  # see "Upgrade Martlet" in docs/run/kubernetes.md.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of Secrets.
