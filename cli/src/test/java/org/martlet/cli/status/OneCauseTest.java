@@ -337,6 +337,15 @@ class OneCauseTest {
   }
 
   @Test
+  void aMachineOfAnotherGeneration() {
+    proxy("m3", "it speaks an earlier protocol generation", null);
+    barriers.put("m3:6200", Clues.Barrier.GENERATION);
+    barriers.put("m3:8080", Clues.Barrier.GENERATION);
+    othersMiss("m3");
+    theOne(Level.CRITICAL, "m3:6200", "another protocol generation");
+  }
+
+  @Test
   void aBadCertificate() {
     machine("m3", "it has expired", null);
     barriers.put("m3:6200", Clues.Barrier.CERTIFICATE);

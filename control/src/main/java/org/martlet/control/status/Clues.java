@@ -68,7 +68,9 @@ public record Clues(
     /// This machine does not accept the server's certificate.
     CERTIFICATE,
     /// The server does not accept this machine's signature: the secrets or the clocks differ.
-    SIGNATURE
+    SIGNATURE,
+    /// The server speaks another generation of the protocol than this command.
+    GENERATION
   }
 
   /// Where a disk is mounted on its machine.

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.martlet.common.protocol.BackendSignature;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.layout.Ports;
 import org.martlet.control.operator.Words;
@@ -50,6 +51,7 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
 
   void find() {
     silent();
+    generations();
     certificates();
     clocks();
     doubts();
@@ -145,6 +147,19 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
             .giveUp(
                 machine.address().replaceFirst(":" + Ports.USUAL.object() + "$", ""),
                 status.erasure().stream().anyMatch(policy -> policy.scheme() != null));
+  }
+
+  private void generations() {
+    List<Machine> others = machines(node -> isBehind(node, Clues.Barrier.GENERATION));
+    if (!others.isEmpty()) {
+      cutOff(others);
+      found.add(
+          Problem.OTHER_GENERATION,
+          Level.CRITICAL,
+          addresses(others),
+          "its release speaks another protocol generation than this machine's, so they refuse each other",
+          Remedy.of(ProtocolGeneration.REMEDY));
+    }
   }
 
   private void certificates() {
@@ -296,8 +311,10 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
         status.processes().stream()
             .flatMap(node -> Stream.ofNullable(node.version()))
             .collect(Collectors.toCollection(TreeSet::new));
-    // The note about servers without majorities has the same cause and remedy.
-    if (versions.size() > 1 && status.consistency().olderServers().isEmpty()) {
+    // The problems of another generation and of servers without majorities have the same cause.
+    if (versions.size() > 1
+        && !clues.barriers().containsValue(Clues.Barrier.GENERATION)
+        && status.consistency().olderServers().isEmpty()) {
       found.add(
           Problem.MIXED_VERSIONS,
           Level.NOTE,

@@ -97,6 +97,7 @@ public enum Problem {
   RESTART_NEEDED,
 
   // Upgrades
+  OTHER_GENERATION,
   MIXED_VERSIONS,
   OLDER_RELEASE,
   NOT_FINALIZED,

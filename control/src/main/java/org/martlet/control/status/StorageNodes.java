@@ -26,6 +26,7 @@ import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.protocol.ProtocolGeneration;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.Cluster;
@@ -214,7 +215,7 @@ public final class StorageNodes implements AutoCloseable {
     return Response.empty(isMissing ? 404 : 503);
   }
 
-  private static Optional<Clues.Barrier> barrier(HttpClient.Call call, int status) {
+  private static Optional<Clues.Barrier> barrier(HttpClient.Call call, NodeClient.Reply answer) {
     if (call.response().state() == Future.State.FAILED) {
       for (@Nullable Throwable e = call.response().exceptionNow(); e != null; e = e.getCause()) {
         if (e instanceof CertificateException) {
@@ -222,7 +223,12 @@ public final class StorageNodes implements AutoCloseable {
         }
       }
     }
-    return status == UNAUTHORIZED ? Optional.of(Clues.Barrier.SIGNATURE) : Optional.empty();
+    if (ProtocolGeneration.mismatch(answer.status(), answer.headers()).isPresent()) {
+      return Optional.of(Clues.Barrier.GENERATION);
+    }
+    return answer.status() == UNAUTHORIZED
+        ? Optional.of(Clues.Barrier.SIGNATURE)
+        : Optional.empty();
   }
 
   private static <T> Reply<T> reply(
@@ -230,7 +236,7 @@ public final class StorageNodes implements AutoCloseable {
     NodeClient.Reply answer = NodeClient.reply(call, deadline, MAX_ANSWER);
     if (answer.fault() != null) {
       String fault = Lenient.shortened(answer.fault(), MAX_FAULT);
-      return new Reply<>(answer.status(), null, fault, barrier(call, answer.status()));
+      return new Reply<>(answer.status(), null, fault, barrier(call, answer));
     }
     try {
       return new Reply<>(answer.status(), reader.read(question, answer.body()), null);

@@ -15,6 +15,7 @@ import static org.martlet.control.status.Problem.NOT_READY;
 import static org.martlet.control.status.Problem.NO_MAJORITY;
 import static org.martlet.control.status.Problem.NO_REPORT;
 import static org.martlet.control.status.Problem.OLDER_RELEASE;
+import static org.martlet.control.status.Problem.OTHER_GENERATION;
 import static org.martlet.control.status.Problem.SERVICE_ERRORS;
 
 import com.sun.net.httpserver.HttpServer;
@@ -314,7 +315,19 @@ class ServerRemediesIT extends RemedyCase {
   @Test
   @Cures(OLDER_RELEASE)
   void anOldProxyIsUpgraded() throws IOException {
-    HttpServer old = standIn(new AtomicInteger(404));
+    upgradeProxy(404, () -> site.await(OLDER_RELEASE).says("finish the upgrade"));
+  }
+
+  /// A proxy of an earlier generation refuses the signature, and names no generation.
+  @Test
+  @Cures(OTHER_GENERATION)
+  void aProxyOfAnotherGenerationIsUpgraded() throws IOException {
+    upgradeProxy(401, () -> site.await(OTHER_GENERATION).says("install the same release"));
+  }
+
+  /// @param status of every response of the old proxy
+  private void upgradeProxy(int status, Runnable awaitProblem) throws IOException {
+    HttpServer old = standIn(new AtomicInteger(status));
     int port = old.getAddress().getPort();
     String alone;
     try {
@@ -322,7 +335,7 @@ class ServerRemediesIT extends RemedyCase {
       alone =
           machine.edit("cluster.toml", text -> text.replace("[cluster]\n", "[cluster]\n" + line));
 
-      site.await(OLDER_RELEASE).says("finish the upgrade");
+      awaitProblem.run();
     } finally {
       old.stop(0);
     }
