@@ -50,7 +50,7 @@ ARG COMMIT=""
 RUN mvn $MAVEN_FLAGS "-Dmartlet.commit=$COMMIT" package
 
 # One release of Java on one release of Ubuntu: the short tags move. The tests read the name from this line.
-FROM eclipse-temurin:25.0.5_8-jre-noble AS runtime
+FROM eclipse-temurin:25.0.5.1_2-jre-noble AS runtime
 # The id is fixed, so that later images can use the files in existing volumes.
 ARG ID=10001
 RUN groupadd --system --gid $ID martlet \

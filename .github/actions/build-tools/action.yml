@@ -8,6 +8,8 @@ runs:
       with:
         distribution: temurin
         java-version: 25
+        # A runner's own JDK may be one that a release refuses.
+        check-latest: true
     - shell: bash
       env:
         VERSION: 3.10.3

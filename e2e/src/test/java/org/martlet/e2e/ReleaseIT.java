@@ -3,11 +3,13 @@ package org.martlet.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,5 +49,19 @@ class ReleaseIT {
     MartletProcess.Finished refused = MartletProcess.run(command, HOME);
     assertThat(refused.exitCode()).isOne();
     assertThat(refused.output()).contains(reason);
+  }
+
+  @Test
+  void aJavaWithAKnownFlawIsNotShipped(@TempDir Path jdk) throws IOException {
+    Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.5\"\n");
+    Files.createDirectory(jdk.resolve("bin"));
+    Files.createSymbolicLink(jdk.resolve("bin/java"), Path.of("/bin/false"));
+
+    MartletProcess.Finished refused =
+        MartletProcess.run(
+            List.of("env", "MARTLET_JAVA_HOME=" + jdk, HOME + "/packaging/release", "1.2.3"), HOME);
+
+    assertThat(refused.exitCode()).isOne();
+    assertThat(refused.output()).contains("Java 25.0.5 in " + jdk, "must not be shipped");
   }
 }

@@ -203,6 +203,45 @@ class StartScriptIT {
     assertThat(start().output()).contains(" -XX:-AOTAdapterCaching ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "25, true",
+    "25-ea, true",
+    "25.0.3, true",
+    "25.0.4.1, true",
+    "25.0.5, true",
+    "25.0.5.1, false",
+    "25.0.6, false",
+    "25.0.10, false",
+    "26.0.2, true",
+    "27.0.1, true",
+    "27.0.1.1, false",
+    "28, false"
+  })
+  void aJavaWithTheFlawInBase64RunsWithoutThatCodeAndFailsTheCheck(String version, boolean hasFlaw)
+      throws IOException {
+    system("runtime/release", "JAVA_RUNTIME_VERSION=\"99\"\nJAVA_VERSION=\"" + version + "\"");
+
+    for (String command : List.of("serve", "status")) {
+      String flags = start(List.of(), command).output();
+      assertThat(flags).startsWith("runtime ");
+      assertThat(flags.contains(" -XX:-UseBASE64Intrinsics ")).as(flags).isEqualTo(hasFlaw);
+    }
+    MartletProcess.Finished check = start(List.of(), "check-java");
+    assertThat(check.exitCode()).as(check.output()).isEqualTo(hasFlaw ? 1 : 0);
+  }
+
+  @Test
+  void theJavaOfTheImagesPassesTheCheck() throws IOException {
+    String version =
+        Files.readString(MartletProcess.home().resolve("docker/Dockerfile"))
+            .replaceAll("(?s).*FROM eclipse-temurin:([0-9.]+)_[^\n]* AS runtime.*", "$1");
+    system("runtime/release", "JAVA_VERSION=\"" + version + "\"");
+
+    assertThat(version).startsWith("25.");
+    assertThat(start(List.of(), "check-java").exitCode()).isZero();
+  }
+
   private Path java(String name) throws IOException {
     Path home = installation.resolve(name);
     Path java = Files.createDirectories(home.resolve("bin")).resolve("java");
