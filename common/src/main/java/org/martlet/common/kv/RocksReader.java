@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.GetWithMetadataResult;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -64,9 +65,11 @@ final class RocksReader implements KeyValueReader {
         return List.of(); // RocksDB's Java takes no empty list
       }
       List<byte @Nullable []> values = new ArrayList<>(keys.size());
-      for (byte[] value :
-          db.multiGetAsList(options, Collections.nCopies(keys.size(), handle), keys)) {
-        values.add(value);
+      // This call throws if a key cannot be read, whereas multiGetAsList would call that key
+      // absent.
+      for (GetWithMetadataResult found :
+          db.multiGetWithMetadata(options, Collections.nCopies(keys.size(), handle), keys)) {
+        values.add(found.value);
       }
       return values;
     } catch (RocksDBException e) {

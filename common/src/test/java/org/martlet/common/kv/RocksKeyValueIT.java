@@ -3,6 +3,7 @@ package org.martlet.common.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -10,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,42 @@ class RocksKeyValueIT extends KeyValueContract {
         .isInstanceOfSatisfying(
             KeyValueFault.class,
             fault -> assertThat(fault.kind()).isEqualTo(KeyValueFault.Kind.CORRUPT));
+  }
+
+  /// Each read of a database with one bad block gives the stored value or fails.
+  @Test
+  void noReadTakesADamagedBlockForAbsentKeys() throws Exception {
+    List<byte[]> keys = IntStream.range(0, 2000).mapToObj(i -> bytes("key " + i)).toList();
+    try (KeyValueStore store = open()) {
+      KeyValueBatch batch = store.newBatch();
+      keys.forEach(key -> batch.put(POINTS, key, Arrays.copyOf(key, 40)));
+      store.write(batch, WriteMode.NO_LOG);
+      store.flush();
+    }
+    Path table = tables().getFirst();
+    flipByteIn(table, Files.size(table) / 2);
+
+    int damaged = 0;
+    try (KeyValueStore store = open();
+        KeyValueSnapshot snapshot = store.snapshot()) {
+      for (byte[] key : keys) {
+        List<byte[]> asked = List.of(keys.getFirst(), bytes("absent"), key);
+        boolean isDamaged = catchThrowable(() -> store.get(POINTS, key)) != null;
+        damaged += isDamaged ? 1 : 0;
+        for (KeyValueReader reader : List.of(store, snapshot)) {
+          if (isDamaged) {
+            assertThatThrownBy(() -> reader.multiGet(POINTS, asked))
+                .isInstanceOfSatisfying(
+                    KeyValueFault.class,
+                    fault -> assertThat(fault.kind()).isEqualTo(KeyValueFault.Kind.CORRUPT));
+          } else {
+            assertThat(reader.multiGet(POINTS, asked))
+                .containsExactly(Arrays.copyOf(keys.getFirst(), 40), null, Arrays.copyOf(key, 40));
+          }
+        }
+      }
+    }
+    assertThat(damaged).as("the keys of one block").isBetween(1, 200);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package org.martlet.containerserver.listing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.martlet.containerserver.listing.Listings.at;
 import static org.martlet.containerserver.listing.Listings.await;
 import static org.martlet.containerserver.listing.Listings.container;
@@ -12,10 +13,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +176,38 @@ class ListingRotIT {
     }
 
     assertThat(seen).contains(Outcome.SERVED, Outcome.STARTED_EMPTY);
+  }
+
+  /// The table of rows has many blocks here, so that the opening does not meet the damage.
+  @Test
+  @Tag("short")
+  void rowsInARottenBlockAreNotCountedAsNew() throws Exception {
+    List<Containers.Rows> changes =
+        IntStream.range(0, 4000)
+            .mapToObj(n -> row("many-" + n, 5, n))
+            .gather(Gatherers.windowFixed(100))
+            .map(rows -> new Containers.Rows(ID, rows, OptionalInt.empty()))
+            .toList();
+    Totals totals;
+    try (ListingStore store = open(template)) {
+      await(new Containers(store, MetadataLimits.DEFAULT).merge(changes));
+      totals = state(store).totals();
+    }
+    open(template).close();
+    Path table =
+        Collections.max(
+            files().stream().filter(file -> file.toString().endsWith(".sst")).toList(),
+            Comparator.comparing(file -> template.resolve(file).toFile().length()));
+    Path device = damaged(table, bytes -> flip(bytes, bytes.length / 2));
+
+    try (ListingStore store = open(device)) {
+      Containers containers = new Containers(store, MetadataLimits.DEFAULT);
+      assertThat(containers.list(ID, ListingQuery.first(1)).state().totals()).isEqualTo(totals);
+
+      assertThatThrownBy(() -> await(containers.merge(changes)))
+          .hasStackTraceContaining("the listing database is corrupt");
+    }
+    assertThat(outcome("opened again", device)).isEqualTo(Outcome.STARTED_EMPTY);
   }
 
   private interface Damage {
