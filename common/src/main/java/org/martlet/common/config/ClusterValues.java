@@ -3,7 +3,6 @@ package org.martlet.common.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -48,7 +47,7 @@ public record ClusterValues(Map<SettingKey, JsonNode> values) {
   public static ClusterValues beside(Path file) throws ConfigException {
     Path copy = file.resolveSibling(FILE);
     try {
-      String text = Files.exists(copy) ? TextFile.read(copy, MAX_BYTES) : "";
+      String text = TextFile.read(copy, MAX_BYTES);
       return text.isBlank() ? NONE : parse(text);
     } catch (NoSuchFileException e) {
       return NONE;

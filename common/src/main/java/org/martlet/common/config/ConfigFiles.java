@@ -79,7 +79,7 @@ public final class ConfigFiles {
       Trial settings,
       Function<ConfigTable, T> reader)
       throws ConfigException {
-    return isGiven(role, file)
+    return !Files.notExists(file) || isGiven(role, file)
         ? read(role, file, shared, settings, reader)
         : ConfigReader.parse(
             file.toString(),

@@ -73,7 +73,7 @@ public final class ConfigReader {
       Path file, Overrides overrides, String table, Function<ConfigTable, T> reader)
       throws ConfigException {
     String source = file.toString();
-    ObjectNode root = treeOf(source, Files.exists(file) ? textOf(file) : "");
+    ObjectNode root = treeOf(source, Files.notExists(file) ? "" : textOf(file));
     overrides.applyTo(root);
     if (root.path(table).isEmpty()) {
       return Optional.empty();

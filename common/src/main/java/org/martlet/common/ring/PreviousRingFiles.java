@@ -2,10 +2,12 @@ package org.martlet.common.ring;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,24 +32,33 @@ final class PreviousRingFiles {
     }
   }
 
-  /// The stored rings, without those that have the same placement as the current one. A ring that
-  /// cannot be read is logged and dropped.
-  List<Ring> read(Ring current) {
+  /// The stored rings, without those that have the same placement as the current one.
+  ///
+  /// @throws RingFileException if one cannot be read: without it, reads would miss the objects that
+  ///     have not moved yet
+  List<Ring> read(Ring current) throws RingFileException {
     List<Ring> rings = new ArrayList<>();
     for (Path file : files) {
-      if (Files.exists(file)) {
-        try {
-          Ring ring = RingFile.read(file);
-          boolean known = rings.stream().anyMatch(ring::placesAs);
-          if (!known && !ring.placesAs(current)) {
-            rings.add(ring);
-          }
-        } catch (RingFileException e) {
-          LOG.warn("dropped a previous ring: {}", e.getMessage());
-        }
-      }
+      readIfPresent(file, "no data is moving")
+          .filter(ring -> !ring.placesAs(current) && rings.stream().noneMatch(ring::placesAs))
+          .ifPresent(rings::add);
     }
     return rings;
+  }
+
+  /// Reads a ring that a server has kept for itself. Returns empty only if the file is known to be
+  /// missing.
+  ///
+  /// @param whenNeedless completes the advice "delete it if"
+  static Optional<Ring> readIfPresent(Path file, String whenNeedless) throws RingFileException {
+    try {
+      return Optional.of(RingFile.read(file));
+    } catch (RingFileException e) {
+      if (e.getCause() instanceof NoSuchFileException) {
+        return Optional.empty();
+      }
+      throw e.withAdvice("Copy it from another machine, or delete it if " + whenNeedless);
+    }
   }
 
   /// Adds the ring that was current until now, unless it is stored already.

@@ -26,6 +26,13 @@ public final class RingFileException extends IOException {
     return all;
   }
 
+  /// Returns this problem with a sentence that tells the operator what to do.
+  RingFileException withAdvice(String advice) {
+    RingFileException advised = new RingFileException(getMessage() + ". " + advice);
+    advised.initCause(this);
+    return advised;
+  }
+
   RingFileException(Path file, String fault, Throwable cause) {
     super(file + ": " + fault, cause);
   }

@@ -78,7 +78,8 @@ public final class RingWatcher {
 
   /// Reads the file for the first time.
   ///
-  /// @throws RingFileException if there is no usable ring: a server cannot start without one
+  /// @throws RingFileException if the ring or a previous one is not usable: a server cannot start
+  ///     without them
   public static RingWatcher open(Path file) throws RingFileException {
     return open(file, RingRule.ANY, Ticker.systemTicker());
   }
@@ -129,7 +130,9 @@ public final class RingWatcher {
   }
 
   /// From now on, [RingHolder#awaited] also has the devices that leave without being named.
-  public synchronized void noticeDepartures(InstantSource clock) {
+  ///
+  /// @throws RingFileException if the file that lists the earlier ones cannot be read
+  public synchronized void noticeDepartures(InstantSource clock) throws RingFileException {
     List<Ring> previous = holder.previous();
     SeenRing past =
         new SeenRing(file, previous.isEmpty() ? holder.current() : previous.getLast(), clock);

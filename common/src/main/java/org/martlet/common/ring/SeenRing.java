@@ -1,10 +1,10 @@
 package org.martlet.common.ring;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -24,18 +24,14 @@ final class SeenRing {
 
   /// @param ring the file of the current ring
   /// @param oldest counts as seen if there is no copy
-  SeenRing(Path ring, Ring oldest, InstantSource clock) {
+  /// @throws RingFileException if the copy cannot be read
+  SeenRing(Path ring, Ring oldest, InstantSource clock) throws RingFileException {
     this.file = ring.resolveSibling(ring.getFileName() + ".seen");
     this.clock = clock;
-    this.seen = oldest.with(List.of());
-    if (Files.exists(file)) {
-      try {
-        seen = RingFile.read(file);
-        isStored = true;
-      } catch (RingFileException e) {
-        LOG.warn("forgot which devices have left the ring: {}", e.getMessage());
-      }
-    }
+    Optional<Ring> stored =
+        PreviousRingFiles.readIfPresent(file, "no device that has left the ring still has data");
+    this.seen = stored.orElseGet(() -> oldest.with(List.of()));
+    this.isStored = stored.isPresent();
   }
 
   /// Takes note of a ring.

@@ -317,10 +317,28 @@ class RingWatcherTest {
   }
 
   @Test
-  void aBrokenPreviousRingIsForgotten() throws IOException {
+  void aPreviousRingThatCannotBeReadIsNotForgotten() throws IOException {
     Files.writeString(previousFile(), "half a ring");
+    assertThatThrownBy(() -> RingWatcher.open(file))
+        .hasMessageContainingAll(previousFile().toString(), "Copy it from");
 
-    assertThat(RingWatcher.open(file).holder().previous()).isEmpty();
+    Files.delete(previousFile());
+    Files.createSymbolicLink(previousFile(), previousFile());
+    assertThatThrownBy(() -> RingWatcher.open(file)).hasMessageContaining("cannot be read");
+
+    Files.delete(previousFile());
+    RingFile.write(previousFile(), second);
+    assertThat(RingWatcher.open(file).holder().previous())
+        .singleElement()
+        .matches(second::placesAs);
+  }
+
+  @Test
+  void theDevicesThatHaveLeftAreNotForgottenWithADamagedFile() throws IOException {
+    served();
+    Files.writeString(directory.resolve("object.ring.gz.seen"), "half a ring");
+
+    assertThatThrownBy(this::served).hasMessageContainingAll("object.ring.gz.seen", "Copy it from");
   }
 
   @Test

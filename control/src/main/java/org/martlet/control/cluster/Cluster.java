@@ -44,6 +44,7 @@ import org.martlet.common.ring.RingHolder;
 import org.martlet.common.ring.RingInbox;
 import org.martlet.common.ring.RingSeal;
 import org.martlet.common.ring.RingWatcher;
+import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.Timers;
 import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.WitnessedClock;
@@ -53,6 +54,7 @@ import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutFile;
 import org.martlet.control.layout.Member;
 import org.martlet.control.log.LogConfig;
+import org.martlet.control.operator.UserMistake;
 import org.martlet.storageservice.seal.SealingKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,7 +178,11 @@ public final class Cluster {
         (name, ring) -> {
           // The record drops a device only when its data has moved, or it is called dead.
           if (layout().isEmpty() && name.startsWith(StoragePolicy.ringName(0))) {
-            ring.noticeDepartures(timing());
+            try {
+              ring.noticeDepartures(timing());
+            } catch (RingFileException e) {
+              throw new UserMistake(Failures.inWords(e), e);
+            }
           }
           ring.watch(scheduler);
         });

@@ -83,7 +83,7 @@ public final class UsedSchemes {
 
   private String text() throws RingFileException {
     try {
-      return Files.exists(file) ? TextFile.read(file, MAX_BYTES) : "";
+      return Files.notExists(file) ? "" : TextFile.read(file, MAX_BYTES);
     } catch (IOException e) {
       throw new RingFileException(file, "cannot be read: " + e.getMessage());
     }

@@ -107,7 +107,7 @@ final class DataDirectory implements AutoCloseable {
   private static DataDirectory open(Path root, UpOptions options, FileChannel lock)
       throws IOException {
     Path file = root.resolve("martlet.json");
-    boolean exists = Files.exists(file);
+    boolean exists = !Files.notExists(file);
     Identity identity =
         exists
             ? read(file)

@@ -39,7 +39,7 @@ final class EmbeddedFiles {
       writePolicies();
     }
     Path keys = directory.root().resolve(Home.KEY_FILE);
-    if (!Files.exists(directory.file(ConfigRole.PROXY_SERVER)) && !Files.exists(keys)) {
+    if (Files.notExists(directory.file(ConfigRole.PROXY_SERVER)) && Files.notExists(keys)) {
       Files.createDirectories(keys.resolveSibling(""));
       KeyFile.create(keys);
     }
@@ -105,7 +105,7 @@ final class EmbeddedFiles {
   }
 
   private void writeOnce(ConfigRole role, String text) throws IOException {
-    if (!Files.exists(directory.file(role))) {
+    if (Files.notExists(directory.file(role))) {
       write(role, text);
     }
   }

@@ -87,7 +87,7 @@ public final class BuilderFile implements AutoCloseable {
   }
 
   public boolean exists() {
-    return Files.exists(builderPath);
+    return !Files.notExists(builderPath);
   }
 
   /// @throws RingBuilderException if the file is missing or not a builder
