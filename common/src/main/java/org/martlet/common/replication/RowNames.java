@@ -3,6 +3,7 @@ package org.martlet.common.replication;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.model.RowLimits;
 
 /// Names of rows, and the order that all listings have: that of their UTF-8 bytes.
 ///
@@ -12,7 +13,7 @@ public final class RowNames {
   public static final int MAX_NAMES = 1_000;
 
   /// The longest name.
-  public static final int MAX_NAME_BYTES = 4_096;
+  public static final int MAX_NAME_BYTES = RowLimits.MAX_NAME_BYTES;
 
   /// The bytes of the longest list.
   public static final int MAX_BYTES = MAX_NAMES * (2 + MAX_NAME_BYTES) + 64;

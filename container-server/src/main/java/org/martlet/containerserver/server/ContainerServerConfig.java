@@ -62,7 +62,7 @@ public record ContainerServerConfig(
       return new HttpServerConfig(
           host,
           port,
-          MessageLimits.DEFAULT,
+          MessageLimits.BETWEEN_SERVERS,
           timeouts,
           connections,
           HttpServerConfig.DEFAULT_CHUNK,

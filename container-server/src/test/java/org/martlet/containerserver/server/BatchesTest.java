@@ -174,7 +174,7 @@ class BatchesTest {
   @Test
   void eachUpdateHasItsOwnAnswer() throws Exception {
     RowUpdate good = new RowUpdate(CONTAINER, List.of(row("a", 2), row("b", 2)));
-    RowUpdate bad = new RowUpdate(CONTAINER, List.of(row("x".repeat(5_000), 2)));
+    RowUpdate bad = new RowUpdate(CONTAINER, List.of(row("x".repeat(9_000), 2)));
     RowUpdate unknown =
         new RowUpdate(ObjectPath.container("AUTH_test", "none"), List.of(row("a", 2)));
     assertThat(take(bad, good, unknown)).containsExactly(400, 201, 404);

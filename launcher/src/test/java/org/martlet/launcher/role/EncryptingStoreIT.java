@@ -154,7 +154,7 @@ class EncryptingStoreIT extends LayersCase {
   void theLargestMetadataFitsIntoHeadersAndTrailers(int size) throws Exception {
     NewObject object = object();
     Headers most = object.attributes();
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 8; i++) {
       most.set(COLOR + i, ("" + i).repeat(8160));
     }
     write(
@@ -167,7 +167,6 @@ class EncryptingStoreIT extends LayersCase {
 
     post(most.set(COLOR + 4, "x".repeat(8160)));
     assertThat(read(Reading.head()).attributes().get(COLOR + 4)).isEqualTo("x".repeat(8160));
-    fails(Failure.Kind.INVALID, () -> post(most.set(COLOR, "x".repeat(100))));
     post(new Headers());
     assertThat(read(Reading.head()).attributes().get(COLOR + 4)).isNull();
   }

@@ -7,12 +7,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.RowLimits;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ListedForm;
 import org.martlet.common.protocol.ListedVersion;
 import org.martlet.common.protocol.ListingRow;
+import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
@@ -60,6 +62,18 @@ public final class ListingRows {
         deleted ? "" : contentType(state),
         record.key().policy(),
         new ListedVersion(record.key().moment(), Timestamp.ZERO, state.data().isMarker()));
+  }
+
+  /// Refuses a new record whose row the container servers would refuse after its commit.
+  ///
+  /// @throws Refused 400
+  public static void mustBeListable(ObjectRecord record) {
+    ListingRow row = row(record);
+    try {
+      RowLimits.check(container(record), row.name(), row.etag(), row.contentType());
+    } catch (IllegalArgumentException e) {
+      throw new Refused(400, String.valueOf(e.getMessage()));
+    }
   }
 
   private static String etagOfDeleted(ObjectState state) {

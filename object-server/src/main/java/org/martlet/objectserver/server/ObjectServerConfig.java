@@ -215,7 +215,7 @@ public record ObjectServerConfig(
     return new HttpServerConfig(
         HostKeys.listening(table, "host", "port"),
         table.integer("port", 6200, 0, 65_535),
-        MessageLimits.DEFAULT,
+        MessageLimits.BETWEEN_SERVERS,
         new ServerTimeouts(
             timeouts.head(),
             table.duration("keep_alive", timeouts.idle()),

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.large;
 
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,10 +8,8 @@ import java.util.function.Consumer;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ListingPages;
-import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Bodies;
+import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.BackendHeaders;
@@ -26,11 +25,10 @@ import tools.jackson.core.JacksonException;
 
 /// The objects of a container whose names begin with a prefix, in order, a page at a time.
 ///
-/// - Bounds: a page has at most [#limit] entries and [#MAX_BYTES] bytes of JSON; the number of
-///   places limits how many requests hold a page's JSON in memory at once.
+/// - Bounds: a page has at most [#limit] entries, which are parsed as they arrive; the number of
+///   places limits how many requests do that at once.
 /// - Threads: any; blocks.
 final class SegmentListing {
-  private static final int MAX_BYTES = 4 << 20;
   private static final int MAX_PAGE = 1000;
 
   private final ListingPages pages;
@@ -41,7 +39,7 @@ final class SegmentListing {
   private final SharedPlaces parsing;
 
   /// @param limit the most entries that container servers list at once; pages may be smaller
-  /// @param parsing places to hold a page's JSON in memory
+  /// @param parsing places to parse a page
   SegmentListing(
       ListingPages pages,
       ObjectPath container,
@@ -112,8 +110,9 @@ final class SegmentListing {
       throw new Failure(Failure.Kind.UNAVAILABLE, "Too many segments are being listed.");
     }
     try {
-      return parse(BlockingHandlers.await(Bodies.readAll(answer.body(), MAX_BYTES)), stored);
-    } catch (HttpFault | JacksonException e) {
+      return parse(new BlockingBody(answer.body()).stream(), stored);
+    } catch (JacksonException e) {
+      answer.body().close();
       throw new Failure(Failure.Kind.UNAVAILABLE, "The segments could not be listed.");
     } finally {
       place.get().close();
@@ -125,7 +124,7 @@ final class SegmentListing {
         Failure.Kind.MISSING, "The container of the object's segments does not exist.");
   }
 
-  private List<Segment> parse(byte[] json, Consumer<Row> stored) {
+  private List<Segment> parse(InputStream json, Consumer<Row> stored) {
     List<Segment> segments = new ArrayList<>();
     try (ListedRows rows = new ListedRows(json)) {
       while (rows.hasNext()) {

@@ -168,7 +168,6 @@ public final class SealedHead {
 
   /// The attributes of a POST to an encrypted body, sealed under the same scope key.
   public Headers sealPost(Headers attributes) {
-    Seals.mustFit(attributes);
     Headers post = attributes.copy().removeIf(Attributes::isSecret);
     Headers secret =
         attributes

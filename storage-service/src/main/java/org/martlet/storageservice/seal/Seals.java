@@ -28,9 +28,6 @@ public final class Seals {
   private static final String METADATA = "metadata 1";
   private static final int SALT = 16;
 
-  /// Of names and values. In Base64, they must fit into the 64 KiB of a head between servers.
-  private static final int MAX_ATTRIBUTES = 40 << 10;
-
   private final ScopeKeys keys;
   private final RandomGenerator random;
   private final Ciphers ciphers = new Ciphers();
@@ -54,7 +51,6 @@ public final class Seals {
   /// @param bucket whose scope key counts
   /// @param how a mode that encrypts
   public Sealer begin(ObjectPath path, ObjectPath bucket, Encryption how, Headers attributes) {
-    mustFit(attributes);
     return new Sealer(this, path, scopeForWriting(bucket, how), how, attributes);
   }
 
@@ -80,19 +76,6 @@ public final class Seals {
         Failure.Kind.UNAVAILABLE,
         "The encrypted object was changed on its device, or written by a later release."
             + " The cluster's operator finds it in the proxy's log.");
-  }
-
-  static void mustFit(Headers attributes) {
-    int bytes = 0;
-    for (int i = 0; i < attributes.size(); i++) {
-      bytes += attributes.nameAt(i).length() + attributes.valueAt(i).length();
-    }
-    if (bytes > MAX_ATTRIBUTES) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "The metadata has %d bytes. An encrypted object can have %d."
-              .formatted(bytes, MAX_ATTRIBUTES));
-    }
   }
 
   Ciphers ciphers() {

@@ -114,6 +114,23 @@ class ListingReplicasTest {
   }
 
   @Test
+  void settingsAreReplicatedHoweverLongTheyAre() throws Exception {
+    String rules = "r".repeat(12 << 10);
+    var update =
+        new MetadataUpdate(at(2), new TreeMap<>(Map.of("x-container-sysmeta-cors", rules)));
+    await(listings.containers().put(ID, OptionalInt.empty(), 0, update));
+    ListingPart part = replicas.fetch(KIND, ID.hash(), List.of(), bytes -> {}).orElseThrow();
+
+    try (Listings empty = Listings.empty()) {
+      var other = new ListingReplicas(empty.store(), MetadataLimits.DEFAULT);
+      await(other.merge(KIND, ID.hash(), part, false));
+
+      assertThat(other.head(KIND, ID.hash(), RowSpan.ALL).orElseThrow().summary().all())
+          .isEqualTo(digest());
+    }
+  }
+
+  @Test
   void aPartOfAnotherListingIsRefusedAndSoIsWhatIsNoRecord() throws Exception {
     ListingPart part = replicas.fetch(KIND, ID.hash(), List.of(), bytes -> {}).orElseThrow();
     ObjectHash other = Listings.container("other").hash();

@@ -23,8 +23,9 @@ import org.martlet.objectserver.state.ObjectState;
 /// @param data the headers that stay with the body after a POST
 /// @param metadata the headers that a POST replaces
 record ObjectHeaders(HeaderMap data, HeaderMap metadata) {
-  /// The most bytes for names and values of one object together, as on the wire.
-  static final int MAX_BYTES = 64 * 1024;
+  /// The most bytes for names and values of one object together, as on the wire. Proxies accept
+  /// 64 KiB; encryption adds a third, and system metadata the rest.
+  static final int MAX_BYTES = 112 * 1024;
 
   private static final String OVERRIDE = FieldName.lower(BackendHeaders.LISTING_OVERRIDE_PREFIX);
 

@@ -14,6 +14,7 @@ import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
+import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -111,7 +112,7 @@ record PutRequest(
   /// The record of a complete body, if its checksums are the announced ones.
   ///
   /// @param computed the MD5 that this server computed, if the sender has sent no checksums
-  /// @throws Refused 400 or 422 if the body is not the announced one
+  /// @throws Refused 400 or 422 if the body is not the announced one; 400 if it cannot be listed
   ObjectRecord record(long size, int crc32c, @Nullable Etag computed, Headers trailers) {
     Etag etag = computed == null ? announced(crc32c, trailers) : computed;
     Optional<String> wanted = transfer().etag();
@@ -133,7 +134,11 @@ record PutRequest(
     ObjectState state =
         ObjectState.put(timestamp(), etag, bodySize, all.data(), type, all.metadata())
             .with(RegisterKinds.ofPut(put.registers(), timestamp()));
-    return new ObjectRecord(call.key(), call.path(), state);
+    ObjectRecord record = new ObjectRecord(call.key(), call.path(), state);
+    if (call.change().updatesListing()) {
+      ListingRows.mustBeListable(record);
+    }
+    return record;
   }
 
   /// The sender's MD5, if its CRC-32C is that of the received body.

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -32,6 +33,7 @@ import org.martlet.storageservice.large.ManifestEntry;
 import org.martlet.storageservice.mirror.Stamped;
 import org.martlet.storageservice.mirror.VersionContent;
 import org.martlet.storageservice.mirror.VersionState;
+import org.martlet.storageservice.object.FieldLimits;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
 import org.martlet.storageservice.object.ObjectVersions;
 import org.martlet.storageservice.object.Symlink;
@@ -56,8 +58,6 @@ record Admission(
   static final int MAX_PARTS = 10_000;
 
   private static final int MAX_NAME = 1024;
-  private static final int MAX_FIELDS = 128;
-  private static final int MAX_METADATA = 24 << 10;
 
   /// No clock of a Martlet comes near it, and what is added here must not overflow.
   private static final long MAX_OFFSET = Long.MAX_VALUE - Integer.MAX_VALUE;
@@ -201,16 +201,16 @@ record Admission(
   }
 
   private Map<String, String> metadata(Map<String, String> sent) {
-    long length = 0;
+    Headers fields = new Headers();
     for (var field : sent.entrySet()) {
       must(
           FIELD.matcher(field.getKey()).matches()
               && VersionContent.isMetadata(field.getKey())
               && VALUE.matcher(field.getValue()).matches(),
           "metadata");
-      length += field.getKey().length() + field.getValue().length();
+      fields.addParsed(field.getKey(), field.getValue());
     }
-    must(sent.size() <= MAX_FIELDS && length <= MAX_METADATA, "amount of metadata");
+    FieldLimits.check(bucket, fields);
     must(
         sent.containsKey(VersionContent.TYPE)
             && !sent.getOrDefault(VersionContent.TYPE, "").contains("swift_bytes"),
