@@ -12,7 +12,7 @@ record Given(JsonNode json) {
   /// What is not JSON counts as a request without fields.
   static Given by(ServerRequest server, int mostBytes) throws HttpFault {
     try (BlockingBody body = new BlockingBody(server.request().body())) {
-      return new Given(Json.MAPPER.readTree(body.readAll(mostBytes)));
+      return new Given(Json.FOR_REQUESTS.readTree(body.readAll(mostBytes)));
     } catch (JacksonException e) {
       return new Given(Json.MAPPER.createObjectNode());
     }

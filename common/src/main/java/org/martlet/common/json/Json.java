@@ -1,6 +1,8 @@
 package org.martlet.common.json;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -20,15 +22,23 @@ import tools.jackson.databind.json.JsonMapper;
 /// - Threads: any.
 public final class Json {
   /// Where other features are needed, take a `reader()` or `writer()` of it with them.
-  public static final JsonMapper MAPPER =
-      JsonMapper.builder()
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
-          .annotationIntrospector(new RequiredComponents())
-          .addModule(Scalars.module())
-          .build();
+  public static final JsonMapper MAPPER = mapper(StreamReadConstraints.defaults());
+
+  /// For a client's text that may have more than 64 KiB. A tree takes up to 50 times the memory of
+  /// its text, so this mapper refuses more tokens than any valid request has.
+  public static final JsonMapper FOR_REQUESTS =
+      mapper(StreamReadConstraints.builder().maxTokenCount(40_000).build());
 
   private Json() {}
+
+  private static JsonMapper mapper(StreamReadConstraints limits) {
+    return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
+        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+        .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)
+        .annotationIntrospector(new RequiredComponents())
+        .addModule(Scalars.module())
+        .build();
+  }
 
   public static byte[] bytes(Object message) {
     return MAPPER.writeValueAsBytes(message);

@@ -28,6 +28,10 @@ import tools.jackson.databind.node.ObjectNode;
 /// containers count its length. Only parts of uploads have a `checksum`, which Swift does not know.
 public final class ManifestFormat {
   private static final int MAX_FIELDS = 32;
+
+  /// An entry takes five times its length while it is parsed. No client's manifest is longer.
+  private static final int MAX_ENTRY_BYTES = 16 << 20;
+
   private static final ObjectReader ENTRIES = Json.MAPPER.readerFor(ObjectNode.class);
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS", Locale.ROOT);
@@ -150,15 +154,17 @@ public final class ManifestFormat {
       }
     }
 
-    /// For a text that this cluster has not written. It must be a list of flat entries with few
-    /// fields, so that none takes much more memory than its text.
+    /// For a text that this cluster has not written. It must be a list of short, flat entries with
+    /// few fields, so that none takes much more memory than its text.
     public static Entries ofStranger(byte[] json) throws HttpFault {
       try (JsonParser tokens = Json.MAPPER.createParser(json)) {
         boolean isFlat = tokens.nextToken() == JsonToken.START_ARRAY;
         while (isFlat && tokens.nextToken() == JsonToken.START_OBJECT) {
+          long start = tokens.currentTokenLocation().getByteOffset();
           for (int fields = 0; isFlat && tokens.nextName() != null; fields++) {
             isFlat = fields < MAX_FIELDS && tokens.nextToken().isScalarValue();
           }
+          isFlat &= tokens.currentTokenLocation().getByteOffset() - start <= MAX_ENTRY_BYTES;
         }
         if (!isFlat || !tokens.hasToken(JsonToken.END_ARRAY) || tokens.nextToken() != null) {
           throw new IllegalArgumentException("it is no list of entries");

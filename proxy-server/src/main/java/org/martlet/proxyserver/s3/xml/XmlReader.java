@@ -16,11 +16,19 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 /// Reads a client's document, and refuses it at the first place that does not fit its [XmlShape].
 /// A document with a DTD is refused, so the parser never reads anything outside of the document.
 ///
-/// - Bounds: [#MAX_ELEMENTS]; the shape bounds the depth, and the caller the bytes.
+/// - Bounds: [#MAX_NODES], [#MAX_ATTRIBUTES] and [#MAX_TEXT]. The shape bounds the depth, and the
+///   caller the bytes.
 /// - Threads: any.
 public final class XmlReader {
   /// The list of 10,000 parts that completes an upload has 40,000 elements if each has a checksum.
-  private static final int MAX_ELEMENTS = 100_000;
+  /// Attributes and processing instructions count as well, because the parser keeps all names.
+  private static final int MAX_NODES = 100_000;
+
+  /// Of one element, with its declarations of namespaces.
+  private static final int MAX_ATTRIBUTES = 200;
+
+  /// The most characters in an element. No valid text comes near this, and errors repeat texts.
+  private static final int MAX_TEXT = 16 << 10;
 
   /// The parser's messages repeat names of the document.
   private static final int MAX_SAID = 200;
@@ -31,6 +39,9 @@ public final class XmlReader {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_COALESCING, true);
+    // With namespaces, the parser would not count their declarations, and compare each pair.
+    factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+    factory.setProperty("jdk.xml.elementAttributeLimit", MAX_ATTRIBUTES);
     // The JDK would refuse more than 100,000 escapes. Without a DTD, none is longer than its text.
     factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
     factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
@@ -88,33 +99,29 @@ public final class XmlReader {
   /// `LifecycleConfiguration/Rule[2]/Filter`.
   private static final class Reading {
     private final XMLStreamReader in;
-    private int elements;
+    private int nodes;
 
     Reading(XMLStreamReader in) {
       this.in = in;
     }
 
     XmlElement root(XmlShape shape) throws XMLStreamException {
-      while (in.next() != XMLStreamConstants.START_ELEMENT) {
+      while (next() != XMLStreamConstants.START_ELEMENT) {
         if (in.getEventType() == XMLStreamConstants.DTD) {
           throw malformed("The document may not have a DTD.");
         }
       }
-      if (!in.getLocalName().equals(shape.name())) {
-        throw malformed(
-            "The document's root must be " + shape.name() + ", not " + in.getLocalName() + ".");
+      if (!name().equals(shape.name())) {
+        throw malformed("The document's root must be " + shape.name() + ", not " + name() + ".");
       }
       XmlElement root = element(shape, shape.name());
       while (in.hasNext()) {
-        in.next();
+        next();
       }
       return root;
     }
 
     private XmlElement element(XmlShape shape, String path) throws XMLStreamException {
-      if (++elements > MAX_ELEMENTS) {
-        throw malformed("The document has too many elements.");
-      }
       return switch (shape.content()) {
         case XmlShape.Text leaf -> new XmlElement(shape.name(), text(path), List.of());
         case XmlShape.Children known -> new XmlElement(shape.name(), "", children(known, path));
@@ -128,7 +135,10 @@ public final class XmlReader {
     private String text(String path) throws XMLStreamException {
       String text = textUpToTag();
       if (in.isStartElement()) {
-        throw malformed(path + " takes text, not the element " + in.getLocalName() + ".");
+        throw malformed(path + " takes text, not the element " + name() + ".");
+      }
+      if (text.length() > MAX_TEXT) {
+        throw malformed(path + " has more than " + MAX_TEXT + " characters.");
       }
       return text;
     }
@@ -142,7 +152,7 @@ public final class XmlReader {
         if (in.isEndElement()) {
           return children;
         }
-        String name = in.getLocalName();
+        String name = name();
         XmlShape shape =
             known
                 .named(name)
@@ -160,18 +170,40 @@ public final class XmlReader {
     /// Refuses `<Filter Prefix="logs/"/>`. Other attributes, such as types, change no meaning.
     private void refuseAsAttributes(XmlShape.Children known, String path) {
       for (int i = 0; i < in.getAttributeCount(); i++) {
-        String name = in.getAttributeLocalName(i);
+        String name = withoutPrefix(in.getAttributeName(i).getLocalPart());
         if (known.shapes().stream().anyMatch(shape -> shape.name().equalsIgnoreCase(name))) {
           throw malformed(path + " takes " + name + " as an element, not as an attribute.");
         }
       }
     }
 
+    private int next() throws XMLStreamException {
+      int event = in.next();
+      if (event == XMLStreamConstants.START_ELEMENT) {
+        nodes += 1 + in.getAttributeCount();
+      } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
+        nodes++;
+      }
+      if (nodes > MAX_NODES) {
+        throw malformed("The document has too many elements and attributes.");
+      }
+      return event;
+    }
+
+    /// The name of the current element.
+    private String name() {
+      return withoutPrefix(in.getLocalName());
+    }
+
+    private static String withoutPrefix(String name) {
+      return name.substring(name.indexOf(':') + 1);
+    }
+
     /// Goes on to the next tag that begins or ends an element.
     private String textUpToTag() throws XMLStreamException {
       StringBuilder text = new StringBuilder();
       while (true) {
-        switch (in.next()) {
+        switch (next()) {
           case XMLStreamConstants.START_ELEMENT, XMLStreamConstants.END_ELEMENT -> {
             return text.toString();
           }

@@ -59,9 +59,34 @@ enum ArchiveFormat {
 
   private static InputStream gzip(InputStream packed) throws IOException {
     try {
-      return new GZIPInputStream(new Endless(packed), 16 << 10);
+      return new BoundedGzipStream(new Endless(packed));
     } catch (ZipException | EOFException e) {
       throw new BadArchive("not a gzip file");
+    }
+  }
+
+  /// The JDK's reader calls itself for each empty member of a file. This one refuses a long row of
+  /// them before the stack overflows.
+  private static final class BoundedGzipStream extends GZIPInputStream {
+    private static final int MAX_EMPTY_MEMBERS = 100;
+
+    private int depth;
+
+    BoundedGzipStream(InputStream packed) throws IOException {
+      super(packed, 16 << 10);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      if (depth > MAX_EMPTY_MEMBERS) {
+        throw BadArchive.invalidCompression();
+      }
+      depth++;
+      try {
+        return super.read(into, offset, length);
+      } finally {
+        depth--;
+      }
     }
   }
 

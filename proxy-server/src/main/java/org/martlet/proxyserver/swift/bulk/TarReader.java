@@ -11,12 +11,18 @@ import org.jspecify.annotations.Nullable;
 /// Reads an archive as a stream: an entry, its content, then the next entry.
 ///
 /// - Shape: ustar, the extended headers of POSIX.1-2001 (pax), GNU's long names.
-/// - Bounds: an extended header, and the number of skipped bytes beyond those that the client has
+/// - Bounds: extended headers, and the number of skipped bytes beyond those that the client has
 ///   sent: a small upload cannot keep a thread busy by unpacking gigabytes of zeros.
 /// - Threads: one at a time.
 final class TarReader {
-  /// The most bytes in an extended header or a long name.
+  /// The most bytes in a long name, and in all extended headers of an entry.
   static final int MAX_EXTENDED = 64 << 10;
+
+  /// The most fields in the extended headers of an entry.
+  private static final int MAX_FIELDS = 1024;
+
+  /// The most fields in global headers. Each entry pays for all of them again.
+  private static final int MAX_GLOBAL_FIELDS = 32;
 
   /// The most unpacked bytes that are skipped, besides as many as were received.
   static final long MAX_SKIPPED = 1 << 30;
@@ -61,10 +67,13 @@ final class TarReader {
         return null;
       }
       switch (header.type()) {
-        case 'x' -> PaxFields.read(extended(), fields);
+        case 'x' -> {
+          PaxFields.read(extended(), fields);
+          bound(fields, MAX_FIELDS);
+        }
         case 'g' -> {
           PaxFields.read(extended(), global);
-          boundGlobal();
+          bound(global, MAX_GLOBAL_FIELDS);
           fields.putAll(global);
         }
         case 'L' -> fields.put(PaxFields.PATH, cut(extended()));
@@ -76,12 +85,12 @@ final class TarReader {
     }
   }
 
-  private void boundGlobal() throws BadArchive {
+  private static void bound(Map<String, String> fields, int maxCount) throws BadArchive {
     long size = 0;
-    for (Map.Entry<String, String> field : global.entrySet()) {
+    for (Map.Entry<String, String> field : fields.entrySet()) {
       size += field.getKey().length() + field.getValue().length();
     }
-    if (size > MAX_EXTENDED) {
+    if (size > MAX_EXTENDED || fields.size() > maxCount) {
       throw new BadArchive("a header is too long");
     }
   }

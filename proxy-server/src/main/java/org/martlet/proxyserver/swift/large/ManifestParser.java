@@ -2,6 +2,8 @@ package org.martlet.proxyserver.swift.large;
 
 import static org.martlet.common.http.Markup.HTML_CONTENT;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.Utf8;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -14,6 +16,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.RangeSelection;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.RowLimits;
 import org.martlet.common.runtime.JsonFaults;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.large.WantedPiece;
@@ -23,14 +26,15 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads a client's manifest, entry by entry: a list of objects with `path` and optionally `etag`,
 /// `size_bytes` and `range`, or with `data`. The errors of all entries are reported together, in
 /// Swift's words.
 final class ManifestParser {
-  /// Reads single entries from the middle of a document.
   private static final String NOT_JSON = "Manifest must be valid JSON.\n";
 
+  /// Reads single values from the middle of a document.
   private static final ObjectReader JSON =
       Json.MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
@@ -42,6 +46,11 @@ final class ManifestParser {
 
   /// The most entries of any kind, for each object that a manifest may name.
   private static final int ENTRIES_PER_SEGMENT = 10;
+
+  private static final int MAX_FIELDS = 32;
+
+  /// The most characters of a range, and of a name that an error repeats.
+  private static final int MAX_TEXT = 256;
 
   private final ObjectPath path;
   private final int maxSegments;
@@ -113,7 +122,7 @@ final class ManifestParser {
 
   private void entries(JsonParser in) {
     for (int index = 0; in.nextToken() != JsonToken.END_ARRAY; index++) {
-      JsonNode row = JSON.readTree(in);
+      JsonNode row = flat(in);
       if (index >= (long) ENTRIES_PER_SEGMENT * maxSegments) {
         throw tooMany();
       }
@@ -126,6 +135,33 @@ final class ManifestParser {
         }
       }
     }
+  }
+
+  /// Reads an entry without the content of nested values, and without the fields after
+  /// [#MAX_FIELDS]. No valid entry has either, and a tree takes many times the memory of its text.
+  private static JsonNode flat(JsonParser in) {
+    if (!in.hasToken(JsonToken.START_OBJECT)) {
+      return scalar(in);
+    }
+    ObjectNode row = Json.MAPPER.createObjectNode();
+    for (String name = in.nextName(); name != null; name = in.nextName()) {
+      in.nextToken();
+      if (row.size() < MAX_FIELDS) {
+        row.set(name, scalar(in));
+      } else {
+        in.skipChildren();
+      }
+    }
+    return row;
+  }
+
+  /// Reads a value. An empty list takes the place of any list or object.
+  private static JsonNode scalar(JsonParser in) {
+    if (in.hasToken(JsonToken.START_ARRAY) || in.hasToken(JsonToken.START_OBJECT)) {
+      in.skipChildren();
+      return Json.MAPPER.createArrayNode();
+    }
+    return JSON.readTree(in);
   }
 
   private void check() {
@@ -160,7 +196,10 @@ final class ManifestParser {
     others.removeAll(known);
     if (!others.isEmpty()) {
       String list =
-          others.stream().limit(10).map(name -> '"' + name + '"').collect(Collectors.joining(", "));
+          others.stream()
+              .limit(10)
+              .map(name -> '"' + Ascii.truncate(name, MAX_TEXT, "...") + '"')
+              .collect(Collectors.joining(", "));
       throw new Mistake("extraneous keys " + list);
     }
   }
@@ -213,10 +252,11 @@ final class ManifestParser {
     return !value.isMissingNode() && !value.isNull();
   }
 
-  /// Whether a name is valid: without NUL, and without half of a surrogate pair.
+  /// Whether a name is valid: not too long, without NUL, and without half of a surrogate pair.
   private static boolean isName(String[] parts) {
     for (String part : parts) {
-      if (part.codePoints().anyMatch(c -> c == 0 || (c >= 0xd800 && c <= 0xdfff))) {
+      if (part.codePoints().anyMatch(c -> c == 0 || (c >= 0xd800 && c <= 0xdfff))
+          || Utf8.encodedLength(part) > RowLimits.MAX_NAME_BYTES) {
         return false;
       }
     }
@@ -249,7 +289,8 @@ final class ManifestParser {
       return Optional.empty();
     }
     String text = value.isString() ? value.stringValue() : "-";
-    if (RangeSelection.of("bytes=" + text, Long.MAX_VALUE / 4) instanceof RangeSelection.Whole) {
+    if (text.length() > MAX_TEXT
+        || RangeSelection.of("bytes=" + text, Long.MAX_VALUE / 4) instanceof RangeSelection.Whole) {
       throw new Mistake("invalid range");
     }
     if (text.indexOf(',') >= 0) {

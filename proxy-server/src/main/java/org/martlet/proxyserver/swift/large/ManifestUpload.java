@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.swift.large;
 
+import com.google.common.base.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ public final class ManifestUpload implements ManifestCopies {
   /// Memory for an entry and the facts about its segment, without their names, until the manifest
   /// is stored.
   private static final int ENTRY_BYTES = 500;
+
+  /// Longer names are cut in responses.
+  private static final int MAX_SHOWN = 4096;
 
   private static final long LEAST_MEMORY = 64 << 20;
 
@@ -143,7 +147,9 @@ public final class ManifestUpload implements ManifestCopies {
     List<Failed> failed = new ArrayList<>();
     for (LargeObjects.Problem problem :
         checked.problems().stream().limit(ManifestParser.MAX_TOLD).toList()) {
-      String name = PercentCoding.encodePath(asked.names().get(problem.index()));
+      String name =
+          Ascii.truncate(
+              PercentCoding.encodePath(asked.names().get(problem.index())), MAX_SHOWN, "...");
       failed.add(new Failed(name, text(request, problem)));
     }
     return new Outcome.Refused(failed);

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.s3.xml;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -10,6 +11,8 @@ import static org.martlet.proxyserver.s3.xml.XmlShape.unsupported;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -93,6 +96,22 @@ class XmlReaderTest {
         .isInstanceOf(S3Exception.class);
     assertThat(read("<Delete>" + "<Object/>".repeat(90_000) + "</Delete>").children())
         .hasSize(90_000);
+  }
+
+  @Test
+  void namespacesInstructionsAndTextsAreBounded() {
+    IntFunction<String> namespaces =
+        count -> IntStream.range(0, count).mapToObj(" xmlns:a%d='u'"::formatted).collect(joining());
+    assertThat(read("<Delete" + namespaces.apply(200) + "/>").children()).isEmpty();
+    assertThatThrownBy(() -> read("<Delete" + namespaces.apply(201) + "/>"))
+        .hasMessageStartingWith("MalformedXML");
+    String object = "<Object" + namespaces.apply(200) + "/>";
+    assertThatThrownBy(() -> read("<Delete>" + object.repeat(500) + "</Delete>"))
+        .hasMessageContaining("too many elements and attributes");
+    assertThatThrownBy(() -> read("<Delete/>" + "<?a?>".repeat(100_000)))
+        .hasMessageContaining("too many elements and attributes");
+    assertThatThrownBy(() -> read("<Delete><Quiet>" + "q".repeat(16_385) + "</Quiet></Delete>"))
+        .hasMessage("MalformedXML: Delete/Quiet has more than 16384 characters.");
   }
 
   /// Whatever is done to a document, it is read or refused.

@@ -73,7 +73,10 @@ public final class MinioPolicy {
   public static boolean isEmpty(String text) {
     try {
       JsonNode document =
-          Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION).readTree(text);
+          Json.FOR_REQUESTS
+              .reader()
+              .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .readTree(text);
       return document.path(STATEMENT).toString().equals("[]")
           && Set.of("Version", "Id", "ID", STATEMENT).containsAll(document.propertyNames());
     } catch (JacksonException e) {
