@@ -54,9 +54,9 @@ public final class HomeOption {
     return homes().given();
   }
 
-  /// The home of this machine, if it has one.
+  /// The home of this machine, if it has one. Its damaged files are mended first.
   public Optional<Home> find() {
-    return homes().find().filter(Home::exists);
+    return homes().find().map(found -> HomeCopies.mended(found, List.of())).filter(Home::exists);
   }
 
   /// @throws UserMistake if this machine has no home that this user can read

@@ -105,10 +105,7 @@ final class KeyOptions {
       return managersOf(Optional.of(home));
     }
     try {
-      return managersOf(
-          HomeCopies.newest(disks)
-              .filter(copy -> Files.exists(copy.keyFile()))
-              .or(new HomeOption()::find));
+      return managersOf(HomeCopies.withKeys(disks).or(new HomeOption()::find));
     } catch (UserMistake | UncheckedIOException e) {
       err.println("going on without the keys of the home: " + e.getMessage());
       return managersOf(Optional.empty());

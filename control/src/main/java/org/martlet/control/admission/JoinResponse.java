@@ -67,7 +67,7 @@ public record JoinResponse(
   /// @throws UserMistake if the secrets of another cluster are there, or if this machine would
   ///     look for objects in other places than the cluster
   public void storeIn(Home home) throws IOException {
-    if (Files.exists(home.clusterFile()) && !hasSameKey(home)) {
+    if (!Files.notExists(home.clusterFile()) && !hasSameKey(home)) {
       throw new UserMistake(
           "%s has the secrets of another cluster: move it away, or name another home with --home"
               .formatted(home.clusterFile()));
@@ -85,7 +85,7 @@ public record JoinResponse(
 
   /// Gives a home of this cluster the secrets that it lacks, and replaces none.
   public void complete(Home home) throws IOException {
-    if (!Files.exists(home.clusterFile())) {
+    if (Files.notExists(home.clusterFile())) {
       home.makeDirectories();
       home.write(home.clusterFile(), clusterFile.reveal());
     }

@@ -47,7 +47,7 @@ public final class MachineCertificate {
 
   /// The names by which clients know the cluster, besides the machine's address.
   public List<String> names() throws IOException {
-    return Files.exists(namesFile())
+    return !Files.notExists(namesFile())
         ? TextFile.read(namesFile(), MAX_NAMES_BYTES)
             .lines()
             .map(String::strip)

@@ -184,8 +184,9 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
 
   private static List<String> files(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
+      // A file that cannot be read stays in the list, so that its copy is not deleted.
       return entries
-          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .filter(file -> !Files.isSymbolicLink(file) && !Files.isDirectory(file))
           .map(file -> file.getFileName().toString())
           .filter(name -> !name.startsWith(".") && !name.endsWith(".lock"))
           .sorted()
@@ -196,6 +197,10 @@ public record DiskRecord(MachineDisk disk, Machine machine, Layout layout) {
   /// Follows no link: root may run this, and the user of the service owns both ends.
   private static void copy(Path source, Path target, Home owner) throws IOException {
     if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
+      if (HomeFileChange.isRing(String.valueOf(source.getFileName()))) {
+        // A damaged ring must not replace a sound one.
+        RingFile.read(source);
+      }
       try (InputStream in = Files.newInputStream(source, LinkOption.NOFOLLOW_LINKS)) {
         AtomicFile.write(target, in::transferTo);
       }

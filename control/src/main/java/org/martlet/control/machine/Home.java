@@ -31,6 +31,8 @@ import org.martlet.common.ring.RingFileException;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.tls.TlsFiles;
 import org.martlet.control.operator.UserMistake;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The directory with everything that Martlet manages on a machine.
 ///
@@ -43,6 +45,10 @@ public final class Home {
   /// The master keys, relative to a home or to the directory of `martlet up`.
   public static final String KEY_FILE = "keys/master-keys";
 
+  /// The directory for damaged files, and for those with a secret that their successor lacks.
+  static final String REPLACED = "replaced";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Home.class);
   private static final int MAX_FILE_BYTES = 1 << 20;
   private static final String HEAD =
       """
@@ -64,6 +70,11 @@ public final class Home {
   /// The directory of the audit log, which copies of the home leave out.
   public Path audit() {
     return root.resolve("audit");
+  }
+
+  /// A second copy of each file, so that a home without other copies can be mended, too.
+  Home spare() {
+    return new Home(root.resolve("spare"));
   }
 
   public boolean exists() {
@@ -129,9 +140,10 @@ public final class Home {
     return tls().resolve("ca.pem");
   }
 
-  /// Whether the machine belongs to a cluster whose servers use TLS.
+  /// Whether the machine belongs to a cluster whose servers use TLS. A file that cannot be read
+  /// counts, so that nothing falls back to plain HTTP or makes a new authority.
   public boolean hasAuthority() {
-    return Files.exists(authority());
+    return !Files.notExists(authority());
   }
 
   /// The machine's certificate from the cluster's authority, with its key.
@@ -145,11 +157,6 @@ public final class Home {
     return hasAuthority()
         ? certificate()
         : OwnCertificate.in(tls().resolve("self-signed"), machine().network().address(), clock);
-  }
-
-  /// Counts the starts of the server.
-  Path starts() {
-    return root.resolve("starts");
   }
 
   /// Exists from the set-up by `serve` until the first key has been shown. Its lines are further
@@ -216,7 +223,7 @@ public final class Home {
   /// files of a volume, or a disk.
   public List<Path> contents() throws IOException {
     List<Path> contents = new ArrayList<>();
-    List<Path> files = List.of(starts(), firstKeyDue(), machineFile());
+    List<Path> files = List.of(firstKeyDue(), machineFile());
     for (Path part : Stream.concat(directories().stream(), files.stream()).toList()) {
       if (!Files.notExists(part)) {
         collect(part, contents);
@@ -243,7 +250,7 @@ public final class Home {
   /// Stores the machine, with the links and settings that follow from it. The home then exists.
   /// `cluster.toml` must be there. A running server applies settings when it starts again.
   public synchronized void save(Machine machine) throws IOException {
-    if (!Files.exists(clusterFile())) {
+    if (Files.notExists(clusterFile())) {
       throw new UserMistake(
           "%s is missing: restore it with martlet cluster restore, from another machine, or from %s/etc on a disk"
               .formatted(clusterFile(), DeviceIdentity.HOME));
@@ -258,8 +265,17 @@ public final class Home {
   public synchronized Machine change(UnaryOperator<Machine> change) throws IOException {
     try (FileChannel lock = lockFile("machine.lock")) {
       lock.lock();
-      Machine changed = change.apply(machine());
-      save(changed);
+      Machine before = machine();
+      Machine changed = change.apply(before);
+      try {
+        save(changed);
+      } catch (IOException e) {
+        if (!changed.equals(before)) {
+          throw e;
+        }
+        // A server must start on a full disk, so that clients can delete.
+        LOG.warn("the settings in {} are not up to date: {}", etc(), Failures.inWords(e));
+      }
       return changed;
     }
   }
@@ -274,7 +290,7 @@ public final class Home {
   /// A configuration file, which may be missing.
   public ManagedToml settings(ConfigRole role) throws IOException {
     Path file = file(role);
-    return new ManagedToml(Files.exists(file) ? TextFile.read(file, MAX_FILE_BYTES) : HEAD);
+    return new ManagedToml(Files.notExists(file) ? HEAD : TextFile.read(file, MAX_FILE_BYTES));
   }
 
   /// Replaces a file of the home, durably and only for its owner, unless it has this text.
@@ -285,8 +301,20 @@ public final class Home {
         && Arrays.equals(Files.readAllBytes(file), bytes)) {
       return;
     }
+    new HomeFile(this, root.relativize(file.toAbsolutePath()).toString()).announce(bytes);
     AtomicFile.writeSecret(file, out -> out.write(bytes));
     own(file);
+  }
+
+  /// Gives a copy the links and locks that a server needs, which a full disk would refuse later.
+  void prepareToServe() throws IOException {
+    link(machine().disks());
+    for (String name : List.of("serve.lock", "machine.lock")) {
+      // Closing a channel of a file would end this process's lock on it.
+      if (Files.notExists(root.resolve(name))) {
+        lockFile(name).close();
+      }
+    }
   }
 
   private void link(List<MachineDisk> disks) throws IOException {

@@ -1,17 +1,18 @@
 package org.martlet.control.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.ring.AtomicFile;
+import org.martlet.common.runtime.Failures;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,15 +20,22 @@ import org.slf4j.LoggerFactory;
 /// Copies of a home on the disks of its machine. Without the secrets in a home, nothing on the
 /// disks can be found.
 ///
-/// A copy is a whole home with the file `copy-of`, which names the original. The file `starts`
-/// counts the starts of the server, so that a disk that has been away does not bring an older home
-/// back.
+/// A copy is a whole home with the file `copy-of`, which names the original. Its [HomeChecksums]
+/// tell its age, so that a disk that has been away does not bring an older home back.
 ///
 /// Master keys must not lie beside what they encrypt, so they are copied only from a home that is
 /// on a disk itself, and would be lost with it. An update removes none.
 public final class HomeCopies {
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
   private static final String MARK = "copy-of";
+
+  private static final Comparator<Home> BY_FITNESS =
+      Comparator.comparing(HomeCopies::isUsable)
+          .thenComparingLong(HomeCopies::starts)
+          .thenComparing(home -> Files.isWritable(home.root()))
+          .thenComparing(home -> !isCopy(home))
+          .thenComparingLong(home -> HomeChecksums.of(home).map(HomeChecksums::revision).orElse(0L))
+          .thenComparing(Home::root, Comparator.reverseOrder());
 
   private HomeCopies() {}
 
@@ -38,106 +46,217 @@ public final class HomeCopies {
 
   /// The most recent home or copy on these disks; a damaged one only if there is no other.
   public static Optional<Home> newest(List<Path> disks) {
-    return disks.stream()
-        .map(HomeCopies::on)
-        .filter(Home::exists)
-        .max(
-            Comparator.comparing(Home::isWhole)
-                .thenComparingLong(HomeCopies::starts)
-                .thenComparing(home -> !isCopy(home)));
+    return disks.stream().map(HomeCopies::on).filter(HomeCopies::isThere).max(BY_FITNESS);
   }
 
-  /// The home of which this is a copy, as long as that exists: a change of a copy would be lost.
+  /// The most recent home or copy on these disks that has a key file; one whose keys or settings
+  /// differ from their checksums only if there is no other. Writes nothing.
+  public static Optional<Home> withKeys(List<Path> disks) {
+    return disks.stream()
+        .map(HomeCopies::on)
+        .flatMap(home -> Stream.of(home, home.spare()))
+        .filter(home -> Files.exists(home.keyFile()))
+        .max(Comparator.comparing(HomeRepair::hasSoundKeys).thenComparing(BY_FITNESS));
+  }
+
+  static boolean isThere(Home home) {
+    return home.exists() || home.spare().exists();
+  }
+
+  /// Whether a server could start from it, perhaps after its spare copy has mended it.
+  private static boolean isUsable(Home home) {
+    return home.isWhole() || home.spare().isWhole();
+  }
+
+  /// The home from which the machine runs, or would run: a change of another one would be lost.
+  ///
+  /// @param home that home, a copy, or an earlier home that a disk has brought back
   public static Home original(Home home) {
-    try {
-      Home original = new Home(Path.of(TextFile.read(home.root().resolve(MARK), 8192).strip()));
-      return original.isWhole() && original.machine().id().equals(home.machine().id())
-          ? original
-          : home;
-    } catch (IOException | InvalidPathException e) {
-      return home;
-    }
+    List<Home> others = isOnDisk(home) ? others(home, List.of()) : List.of();
+    Home fittest =
+        others.isEmpty()
+            ? home
+            : Stream.concat(Stream.of(home), others.stream()).max(BY_FITNESS).orElseThrow();
+    return marked(fittest)
+        .filter(named -> isUsable(named) && machineId(named).equals(machineId(fittest)))
+        .filter(named -> Files.isWritable(named.root()) || !Files.isWritable(fittest.root()))
+        .orElse(fittest);
+  }
+
+  /// The other homes and copies of a home's machine, on its disks and on these.
+  static List<Home> others(Home home, List<Path> disks) {
+    Optional<String> machine = machineId(home);
+    return Stream.concat(machines(home).flatMap(known -> known.paths().stream()), disks.stream())
+        .map(disk -> on(disk).root())
+        .distinct()
+        .filter(root -> !root.equals(home.root()))
+        .map(Home::new)
+        .filter(other -> machine.isPresent() && machineId(other).equals(machine))
+        .toList();
+  }
+
+  /// What `machine.json` says in a home and in its spare copy, as far as it can be read.
+  static Stream<Machine> machines(Home home) {
+    return Stream.of(home, home.spare())
+        .mapMulti(
+            (place, found) -> {
+              try {
+                found.accept(place.machine());
+              } catch (UserMistake e) {
+                LOG.trace("{} does not tell its machine", place.root(), e);
+              }
+            });
+  }
+
+  static Optional<String> machineId(Home home) {
+    return HomeChecksums.of(home)
+        .map(HomeChecksums::machine)
+        .or(() -> machines(home).map(machine -> machine.id().toString()).findFirst());
   }
 
   static boolean isCopy(Home home) {
-    return Files.exists(home.root().resolve(MARK));
+    return !new HomeFile(home, MARK).isMissing();
   }
 
-  private static long starts(Home home) {
+  static boolean isCopyOf(Home copy, Home home) {
+    return marked(copy).map(Home::root).equals(Optional.of(home.root()));
+  }
+
+  private static Optional<Home> marked(Home copy) {
     try {
-      return Long.parseLong(TextFile.read(home.starts(), 64).strip());
+      return Optional.of(new Home(Path.of(TextFile.read(copy.root().resolve(MARK), 8192).strip())));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /// A home without checksums has the number in a file of its own.
+  static long starts(Home home) {
+    Optional<HomeChecksums> checksums = HomeChecksums.of(home);
+    try {
+      return checksums.isPresent()
+          ? checksums.get().starts()
+          : Long.parseLong(TextFile.read(home.root().resolve("starts"), 64).strip());
     } catch (IOException | NumberFormatException e) {
       return 0;
     }
   }
 
-  /// Counts a start of the server, which makes a copy the home.
+  /// Mends the damaged files of a home, and warns of those that stay damaged.
+  ///
+  /// @param disks on which copies may lie, beside those that the home knows
+  public static Home mended(Home home, List<Path> disks) {
+    if (Files.isWritable(home.root())) {
+      new HomeRepair(home, disks).mend().forEach(failure -> LOG.warn("{}", failure));
+    }
+    return home;
+  }
+
+  /// Counts a start of the server, which makes a copy the home. A full disk does not prevent it.
   ///
   /// @throws UserMistake if the machine has since run from a home on a disk, which would be lost
   public static void started(Home home) throws IOException {
-    Machine machine = home.machine();
-    Optional<Home> newer =
-        newest(machine.paths())
-            .filter(other -> starts(other) > starts(home) && other.isWhole())
-            .filter(other -> other.machine().id().equals(machine.id()));
-    if (newer.isPresent()) {
-      throw new UserMistake(
-          "%s is newer than %s: move the older one away, and start with the directories of the disks"
-              .formatted(newer.get().root(), home.root()));
+    HomeRepair repair = new HomeRepair(home, List.of());
+    for (Home other : others(home, List.of())) {
+      if (isNewer(other, repair)) {
+        throw new UserMistake(
+            "%s is newer than %s: move the older one away, and start with the directories of the disks"
+                .formatted(other.root(), home.root()));
+      }
     }
-    home.write(home.starts(), starts(home) + 1 + "\n");
-    Files.deleteIfExists(home.root().resolve(MARK));
+    try {
+      Files.deleteIfExists(home.root().resolve(MARK));
+      repair.countStart();
+    } catch (IOException e) {
+      LOG.warn("cannot count this start in {}: {}", home.root(), Failures.inWords(e));
+    }
+  }
+
+  private static boolean isNewer(Home other, HomeRepair repair) {
+    return starts(other) > repair.starts()
+        && isUsable(other)
+        && machineId(other).equals(machineId(repair.home()));
   }
 
   /// Makes a lost home again from a copy.
   static void restore(Home copy, Home lost) throws IOException {
     LOG.warn("{} is empty: restoring it from the copy in {}", lost.root(), copy.root());
+    if (!mended(copy, List.of()).isWhole()) {
+      throw new IOException(copy.root() + " is damaged");
+    }
+    HomeRepair repair = new HomeRepair(copy, List.of());
+    repair.accept(() -> true);
     lost.makeDirectories();
-    copyFiles(copy, lost, Optional.empty());
+    repair.copyTo(lost, lost, name -> true);
   }
 
-  /// Brings the copy on a disk up to date.
-  public static void update(Home home, Path disk) throws IOException {
+  /// Gives the copy on a disk the accepted files of a home.
+  public static void update(HomeRepair repair, Path disk) throws IOException {
+    Home home = repair.home();
     Home copy = on(disk);
-    if (isSame(home, copy)) {
+    if (Files.exists(copy.root()) && Files.isSameFile(home.root(), copy.root())) {
       return;
     }
-    checkMounted(Optional.of(disk));
+    if (isNewer(copy, repair)) {
+      throw new IOException(copy.root() + " is newer than the home: restart the server");
+    }
+    checkMounted(disk);
     copy.makeDirectories();
-    copy.write(copy.root().resolve(MARK), home.root() + "\n");
-    List<Path> files = copyFiles(home, copy, Optional.of(disk));
-    for (Path file : files(copy)) {
-      boolean mayBeLastKey = copy.root().resolve(file).startsWith(copy.keys());
-      if (!files.contains(file) && !mayBeLastKey) {
-        Files.delete(copy.root().resolve(file));
-      }
+    // If the disk leaves later, the writes find no directory.
+    checkMounted(disk);
+    if (!isCopyOf(copy, home)) {
+      new HomeFile(copy, MARK).replace((home.root() + "\n").getBytes(UTF_8));
+    }
+    Predicate<String> isWanted = name -> isOnDisk(home) || !name.startsWith("keys/");
+    repair.copyTo(copy, copy, isWanted);
+    if (Files.exists(copy.spare().root())) {
+      repair.copyTo(copy.spare(), copy, isWanted);
+    }
+    if (isOnDisk(home)) {
+      copy.prepareToServe();
     }
   }
 
-  /// Removes the copy from a disk, if it has one.
+  /// Removes the copy from a disk, if it has one. An audit log stays.
   ///
   /// @throws IOException also if it has master keys that the home lacks; nothing is removed then
   public static void remove(Home home, Path disk) throws IOException {
     Home copy = on(disk);
-    if (!isCopy(copy)) {
+    if (!Files.exists(copy.root().resolve(MARK))) {
       return;
     }
-    for (Path file : copy.contents()) {
-      if (file.startsWith(copy.keys()) && !KeyCopy.isContinued(file, home.keyFile())) {
+    List<Path> all;
+    try (Stream<Path> paths = Files.walk(copy.root())) {
+      all = paths.filter(path -> !path.startsWith(copy.audit())).toList();
+    }
+    for (Path file : all) {
+      if (Files.isRegularFile(file) && isKeyFile(file) && hasLastKey(file, home)) {
         throw new IOException(
             "%s has a master key that %s lacks, and may be its last copy: move it away first"
                 .formatted(file, home.keyFile()));
       }
     }
+    Files.deleteIfExists(copy.spare().machineFile());
     Files.deleteIfExists(copy.machineFile());
-    for (Path file : files(copy)) {
-      Files.delete(copy.root().resolve(file));
-    }
-    try (Stream<Path> rest = Files.walk(copy.root())) {
-      for (Path path : rest.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
+    for (Path path : all.reversed()) {
+      if (!path.equals(copy.root()) && !path.endsWith(MARK)) {
+        Files.deleteIfExists(path);
       }
     }
+    Files.delete(copy.root().resolve(MARK));
+    if (Files.notExists(copy.audit())) {
+      Files.delete(copy.root());
+    }
+  }
+
+  private static boolean isKeyFile(Path file) {
+    return file.resolveSibling("").endsWith("keys")
+        || String.valueOf(file.getFileName()).startsWith("master-keys");
+  }
+
+  private static boolean hasLastKey(Path file, Home home) throws IOException {
+    byte[] kept = Files.exists(home.keyFile()) ? Files.readAllBytes(home.keyFile()) : new byte[0];
+    return HomeFileChange.of(Home.KEY_FILE, Files.readAllBytes(file), kept).losesSecret();
   }
 
   /// Whether a home lies on one of its machine's disks.
@@ -145,50 +264,10 @@ public final class HomeCopies {
     return home.root().endsWith(DeviceIdentity.HOME);
   }
 
-  private static boolean isSame(Home one, Home other) throws IOException {
-    return Files.exists(other.root()) && Files.isSameFile(one.root(), other.root());
-  }
-
-  /// `machine.json` comes last: a part of a home is not taken for one.
-  ///
-  /// @param disk on which the target lies, if that can be unmounted meanwhile
-  private static List<Path> copyFiles(Home from, Home to, Optional<Path> disk) throws IOException {
-    List<Path> files = files(from);
-    // After the list is made: files may be vanishing, and their copies must then stay.
-    if (!from.isWhole()) {
-      throw new IOException(from.root() + " is damaged");
-    }
-    for (Path file : files) {
-      Path source = from.root().resolve(file);
-      Path target = to.root().resolve(file);
-      if (!Files.exists(target) || Files.mismatch(source, target) >= 0) {
-        checkMounted(disk);
-        to.own(Files.createDirectories(target.resolveSibling("")));
-        // Again after the directory is made: if the disk leaves later, the write finds none.
-        checkMounted(disk);
-        if (!target.equals(to.keyFile()) || new KeyCopy(to).makeWayFor(source)) {
-          AtomicFile.writeSecret(target, out -> Files.copy(source, out));
-          to.own(target);
-        }
-      }
-    }
-    return files;
-  }
-
   /// The cluster's secrets must not go to a bare mount point.
-  private static void checkMounted(Optional<Path> disk) throws IOException {
-    if (disk.isPresent() && !Disks.isDevice(disk.get())) {
-      throw new IOException(disk.get() + " is not mounted");
+  private static void checkMounted(Path disk) throws IOException {
+    if (!Disks.isDevice(disk)) {
+      throw new IOException(disk + " is not mounted");
     }
-  }
-
-  /// Relative to the home; without links, locks and unfinished files.
-  private static List<Path> files(Home home) throws IOException {
-    return home.contents().stream()
-        .filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS))
-        .filter(path -> !path.getFileName().toString().endsWith(".lock"))
-        .filter(path -> isOnDisk(home) || !path.startsWith(home.keys()))
-        .map(home.root()::relativize)
-        .toList();
   }
 }

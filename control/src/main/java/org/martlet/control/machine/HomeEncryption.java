@@ -38,7 +38,7 @@ public record HomeEncryption(Secret settings, Secret keys) {
       return;
     }
     home.makeDirectories();
-    if (!Files.exists(home.keyFile())) {
+    if (Files.notExists(home.keyFile())) {
       KeyFile.create(home.keyFile());
     }
     addSettings(home, FIRST_SETTINGS);
@@ -80,9 +80,9 @@ public record HomeEncryption(Secret settings, Secret keys) {
   }
 
   private static Optional<String> keysIn(Home home) throws IOException {
-    return Files.exists(home.keyFile())
-        ? Optional.of(TextFile.read(home.keyFile(), MAX_FILE_BYTES))
-        : Optional.empty();
+    return Files.notExists(home.keyFile())
+        ? Optional.empty()
+        : Optional.of(TextFile.read(home.keyFile(), MAX_FILE_BYTES));
   }
 
   private static void addSettings(Home home, String tables) throws IOException {

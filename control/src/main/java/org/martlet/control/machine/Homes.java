@@ -35,7 +35,7 @@ public record Homes(Optional<Path> named, Path system) {
   /// For a command: the named home, or one that exists in a usual place.
   public Optional<Home> find() {
     return given()
-        .or(() -> Optional.of(installed()).filter(Home::exists))
+        .or(() -> Optional.of(installed()).filter(HomeCopies::isThere))
         .or(() -> HomeCopies.newest(usualDisks()).map(HomeCopies::original));
   }
 
@@ -47,7 +47,7 @@ public record Homes(Optional<Path> named, Path system) {
     if (named.isEmpty() && Home.isRoot() && Files.notExists(installed().root())) {
       makeInstalled();
     }
-    Home home = choose(disks);
+    Home home = HomeCopies.mended(choose(disks), disks);
     Optional<Home> copy = HomeCopies.newest(disks);
     if (!home.exists() && copy.isPresent()) {
       if (copy.get().isServed()) {
@@ -55,7 +55,10 @@ public record Homes(Optional<Path> named, Path system) {
       }
       HomeCopies.restore(copy.get(), home);
     }
-    return home;
+    return HomeCopies.isOnDisk(home) && home.exists() && !home.isWhole()
+        ? HomeCopies.newest(disks.stream().filter(disk -> HomeCopies.on(disk).isWhole()).toList())
+            .orElse(home)
+        : home;
   }
 
   /// The package has made this directory for the user of its unit. If it was lost, the secrets
@@ -99,31 +102,45 @@ public record Homes(Optional<Path> named, Path system) {
         .orElseGet(() -> isInstalled() ? installed() : HomeCopies.on(disks.getFirst()));
   }
 
-  /// A name of one of the disks, or of the home on it, stands for the newest home on all of them.
-  private static Home given(Path path, List<Path> disks) {
+  /// A name of a disk, or of a home or a copy on it, stands for the home of that disk's machine,
+  /// also if the disk is dead or new.
+  private Home given(Path path, List<Path> disks) {
     Home named = new Home(path);
-    return disks.stream()
-        .map(HomeCopies::on)
-        .filter(
-            home ->
-                home.root().equals(named.root()) || home.root().equals(HomeCopies.on(path).root()))
-        .findFirst()
-        .map(home -> HomeCopies.newest(disks).orElse(home))
-        .or(() -> HomeCopies.newest(List.of(path)).map(HomeCopies::original))
+    Path disk = HomeCopies.isOnDisk(named) ? named.root().resolveSibling("") : named.root();
+    Home onDisk = HomeCopies.on(disk);
+    if (disks.stream().anyMatch(one -> HomeCopies.on(one).root().equals(onDisk.root()))) {
+      Home newest = HomeCopies.newest(disks).orElse(onDisk);
+      return Optional.of(HomeCopies.original(newest)).filter(HomeCopies::isOnDisk).orElse(newest);
+    }
+    return HomeCopies.newest(List.of(disk))
+        .or(() -> HomeCopies.isThere(named) ? Optional.empty() : copyFor(disk))
+        .map(HomeCopies::original)
         .orElse(named);
+  }
+
+  /// A copy of the home of the machine that has a disk, beside that disk or in a usual place.
+  private Optional<Home> copyFor(Path disk) {
+    return HomeCopies.newest(
+        Stream.concat(list(disk.resolve("..").normalize(), "*").stream(), usualDisks().stream())
+            .filter(
+                other ->
+                    HomeCopies.machines(HomeCopies.on(other))
+                        .anyMatch(machine -> machine.paths().contains(disk)))
+            .toList());
   }
 
   private boolean isCopyOfInstalled(Home onDisk) {
     return isInstalled()
-        && (installed().exists()
-            ? installed().machine().id().equals(onDisk.machine().id())
+        && (HomeCopies.isThere(installed())
+            ? HomeCopies.machineId(installed()).equals(HomeCopies.machineId(onDisk))
             : HomeCopies.isCopy(onDisk));
   }
 
   /// An image has the directory, too, but no unit: what is written there ends with the container.
   private boolean isInstalled() {
     return Files.isWritable(installed().root())
-        && (installed().exists() || UNITS.stream().map(system::resolve).anyMatch(Files::exists));
+        && (HomeCopies.isThere(installed())
+            || UNITS.stream().map(system::resolve).anyMatch(Files::exists));
   }
 
   /// `/data*`, `/data/*` and `/srv/martlet/*`.

@@ -25,7 +25,9 @@ public final class OldHome {
   public static void catchUp(Home home, List<Path> named) throws IOException {
     Machine before = home.machine();
     List<Path> directories = Stream.concat(before.paths().stream(), named.stream()).toList();
-    if (directories.stream().allMatch(directory -> DiskRecord.isThatOf(home, directory))) {
+    boolean isWhole = home.isWhole();
+    if (isWhole
+        && directories.stream().allMatch(directory -> DiskRecord.isThatOf(home, directory))) {
       return;
     }
     List<DiskRecord> records = DiskRecord.readAll(directories, before.cluster());
@@ -46,7 +48,9 @@ public final class OldHome {
     if (!now.equals(before)) {
       home.change(machine -> Disks.recognize(now, directories));
     }
-    if (isOlder || revision.isEmpty()) {
+    if (isOlder
+        || revision.isEmpty()
+        || (!isWhole && revision.get() == newest.layout().revision())) {
       LOG.warn(
           "{} is older than its disks: it gets revision {} of the cluster layout from {}",
           home.root(),

@@ -195,15 +195,14 @@ class ClusterRemediesIT extends RemedyCase {
   void allProxiesGetTheSameEncryption() throws IOException {
     String same = third.edit("proxy-server.toml", text -> text.replace("# objects =", "objects ="));
     Path keys = new Home(third.home()).keyFile();
-    Files.delete(keys);
-    third.paste("martlet encryption key-file create " + keys);
+    third.paste("martlet encryption key-file create %1$s.new && mv %1$s.new %1$s".formatted(keys));
     third.restart();
 
     site.await(ENCRYPTION_DIFFERS).says("give all proxies the same", "restart them");
     site.await(MASTER_KEYS_DIFFER).says("the same key file", "keep the others");
     third.edit("proxy-server.toml", text -> same);
-    Files.move(keys, third.root().resolve("master-keys.kept"));
-    Files.copy(new Home(first.home()).keyFile(), keys);
+    Files.copy(keys, third.root().resolve("master-keys.kept"));
+    Files.write(keys, Files.readAllBytes(new Home(first.home()).keyFile()));
     third.restart();
   }
 

@@ -114,12 +114,13 @@ class ServerRemediesIT extends RemedyCase {
 
   @Test
   @Cures(KEY_UNAVAILABLE)
-  void aLostKeyFileIsBroughtBack() throws IOException {
+  void aMistypedKeyFileIsCorrected() throws IOException {
     Path keys = machine.home().resolve("keys/master-keys");
-    Path copy = Files.move(keys, machine.root().resolve("master-keys"));
+    String sound = Files.readString(keys);
+    Files.writeString(keys, sound + "a mistyped line\n");
 
     Warning warning = site.await(KEY_UNAVAILABLE).says("bring the key manager or the key back");
-    Files.move(copy, keys);
+    Files.writeString(keys, sound);
     warning.runCommand();
   }
 
@@ -238,12 +239,13 @@ class ServerRemediesIT extends RemedyCase {
     site.client().createContainer("plain");
     assertThat(site.client().put("/plain/o", new byte[1]).statusCode()).isEqualTo(201);
     Path keys = machine.home().resolve("keys/master-keys");
-    Path copy = Files.move(keys, machine.root().resolve("master-keys"));
+    String sound = Files.readString(keys);
+    Files.writeString(keys, sound + "a mistyped line\n");
     Warning lost = site.await(KEY_UNAVAILABLE);
     machine.paste("martlet encryption encrypt --account main --bucket plain");
 
     Warning failed = site.await(JOB_FAILED).says("/main/plain", "Remove the cause");
-    Files.move(copy, keys);
+    Files.writeString(keys, sound);
     lost.runCommand();
     failed.runCommand();
 

@@ -23,7 +23,12 @@ public final class Admission implements MachineService {
   @Override
   public void prepare(Home home) throws IOException {
     if (home.hasAuthority()) {
-      new MachineCertificate(home, InstantSource.system()).renew();
+      try {
+        new MachineCertificate(home, InstantSource.system()).renew();
+      } catch (IOException e) {
+        // The disk may be full. The start fails later if the present certificate is of no use.
+        LOG.error("cannot renew this machine's certificate: {}", Failures.inWords(e));
+      }
     }
   }
 

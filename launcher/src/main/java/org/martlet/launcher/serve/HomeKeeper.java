@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,22 +18,27 @@ import org.martlet.common.runtime.Failures;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.HomeRepair;
 import org.martlet.control.machine.Machine;
 import org.martlet.control.machine.MachineDisk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a copy of the home on every disk, as long as the loss of the home would be the loss of the
-/// cluster or of other disks. Otherwise it removes the copies: a disk that leaves the building
-/// should not hold the cluster's secrets.
+/// Mends damaged files of the home, and keeps a copy of it on every disk, as long as the loss of
+/// the home would be the loss of the cluster or of other disks. Otherwise it removes the copies: a
+/// disk that leaves the building should not hold the cluster's secrets.
 ///
 /// - Threads: a chore, and one for the last round, because a disk may hang.
 final class HomeKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HomeKeeper.class);
-  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration INTERVAL = Duration.ofSeconds(2);
+  private static final Duration LAST_ROUND = Duration.ofSeconds(10);
+
+  /// Rings change often while data moves, so their changes wait for so many looks.
+  private static final int LOOKS_PER_COPY = 5;
 
   /// Without a change of the home: for copies that were damaged, or disks that were swapped.
-  private static final int LOOKS_PER_ROUND = 30;
+  private static final int LOOKS_PER_ROUND = 150;
 
   private final Home home;
   private final Set<String> failing = new HashSet<>();
@@ -44,6 +50,10 @@ final class HomeKeeper implements AutoCloseable {
   /// A change within the grain of file times may follow another, so each is copied twice.
   private boolean wasSame;
 
+  /// The checksums of the secrets at the last look, and after the last round.
+  private List<String> secretsSeen = List.of();
+
+  private List<String> secretsKept = List.of();
   private long looks;
 
   private HomeKeeper(Home home) {
@@ -59,11 +69,21 @@ final class HomeKeeper implements AutoCloseable {
   }
 
   private synchronized void look() {
-    boolean isSame = !copied.isEmpty() && copied.equals(state());
-    if (++looks % LOOKS_PER_ROUND == 0 || !isSame || !wasSame) {
-      keep();
+    List<String> before = secretsSeen;
+    secretsSeen = HomeRepair.checksumsOfSecrets(home);
+    if (!secretsSeen.equals(before)) {
+      // An editor may still be writing.
+      return;
     }
-    wasSame = isSame;
+    if (!secretsSeen.equals(secretsKept)) {
+      keep();
+    } else if (++looks % LOOKS_PER_COPY == 0) {
+      boolean isSame = !copied.isEmpty() && copied.equals(state());
+      if (looks % LOOKS_PER_ROUND == 0 || !isSame || !wasSame) {
+        keep();
+      }
+      wasSame = isSame;
+    }
   }
 
   /// Empty if it cannot be told.
@@ -79,17 +99,23 @@ final class HomeKeeper implements AutoCloseable {
     }
   }
 
-  private synchronized void keep() {
+  /// Makes one round.
+  synchronized void keep() {
+    HomeRepair repair = new HomeRepair(home, List.of());
+    attempt("damage", () -> mend(repair));
     copied = state();
+    secretsKept = HomeRepair.checksumsOfSecrets(home);
+    secretsSeen = secretsKept;
     attempt(
         home.root().toString(),
         () -> {
+          repair.accept(() -> MachineServer.hasValidSettings(home));
+          attempt("spare copy", repair::store);
           Machine machine = home.machine();
-          MachineServer.checkSecrets(home);
           boolean needed = HomeCopies.isOnDisk(home) || !home.hasCompany(machine.network());
           for (MachineDisk disk : machine.disks()) {
             if (Disks.whyMissing(machine, disk).isEmpty()) {
-              attempt(disk.path().toString(), () -> keep(disk, needed));
+              attempt(disk.path().toString(), () -> keep(repair, disk, needed));
             } else {
               copied = Map.of();
             }
@@ -97,9 +123,16 @@ final class HomeKeeper implements AutoCloseable {
         });
   }
 
-  private void keep(MachineDisk disk, boolean needed) throws IOException {
+  private static void mend(HomeRepair repair) throws IOException {
+    List<String> failures = repair.mend();
+    if (!failures.isEmpty()) {
+      throw new IOException(String.join("; ", failures));
+    }
+  }
+
+  private void keep(HomeRepair repair, MachineDisk disk, boolean needed) throws IOException {
     if (needed) {
-      HomeCopies.update(home, disk.path());
+      HomeCopies.update(repair, disk.path());
     } else {
       HomeCopies.remove(home, disk.path());
     }
@@ -126,6 +159,6 @@ final class HomeKeeper implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     chore.ifPresent(Chore::close);
-    Thread.ofPlatform().daemon().name("home-copies").start(this::keep).join(INTERVAL);
+    Thread.ofPlatform().daemon().name("home-copies").start(this::keep).join(LAST_ROUND);
   }
 }

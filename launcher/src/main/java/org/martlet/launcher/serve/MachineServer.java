@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.martlet.cli.user.UserApi;
+import org.martlet.common.config.ConfigException;
+import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.ClockFile;
 import org.martlet.common.disk.RealDisk;
@@ -161,6 +163,7 @@ public final class MachineServer {
 
   private void prepare(Home home) throws IOException {
     home.serve();
+    HomeCopies.mended(home, List.of());
     checkDisks(home.change(Disks::sortOut));
     checkAddress(home.machine().network());
     if (Home.isRoot() && !Files.getOwner(home.root()).getName().equals("root")) {
@@ -170,13 +173,13 @@ public final class MachineServer {
           Files.getOwner(home.root()).getName());
     }
     FastDirectories.tidy(home.machine(), lastRun(home.machine()));
+    checkSecrets(home);
     HomeCopies.started(home);
     for (MachineService service : services) {
       service.prepare(home);
     }
     // The home may lie elsewhere now, or have got an authority.
     home.change(machine -> machine);
-    checkSecrets(home);
     new ClusterValuesCopy(home, process(home)).takeAtStart();
   }
 
@@ -192,11 +195,21 @@ public final class MachineServer {
   }
 
   /// @throws UserMistake if `cluster.toml` is wrong, or does not fit the disks
-  static void checkSecrets(Home home) {
+  private static void checkSecrets(Home home) {
     if (!ServerFiles.clusterId(home.clusterFile()).equals(home.machine().cluster())) {
       throw new UserMistake(
           "hash_prefix or hash_suffix has changed in %s or in a variable, so nothing on the disks can be found: restore the values of the first start"
               .formatted(home.clusterFile()));
+    }
+  }
+
+  /// Whether the servers would start from the files of a home.
+  static boolean hasValidSettings(Home home) {
+    try {
+      checkSecrets(home);
+      return process(home).problemsWith(ConfigFiles.inForce(home.clusterFile())).isEmpty();
+    } catch (UserMistake | ConfigException e) {
+      return false;
     }
   }
 

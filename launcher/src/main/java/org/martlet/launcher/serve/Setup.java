@@ -53,7 +53,7 @@ public final class Setup {
       throws IOException {
     Disks.checkNew(disks);
     refuseStrangers(home, disks);
-    if (!Files.exists(home.clusterFile())) {
+    if (Files.notExists(home.clusterFile())) {
       home.makeDirectories();
       home.write(home.clusterFile(), newCluster());
     }

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
 import org.martlet.control.machine.HomeEncryption;
+import org.martlet.control.machine.HomeRepair;
 import org.martlet.control.machine.Homes;
 import org.martlet.control.machine.KeyFileAdvice;
 import org.martlet.control.machine.Machine;
@@ -55,10 +58,28 @@ class HomesIT {
     HomeCopies.started(home);
     for (Path disk : disks) {
       if (Disks.isDevice(disk)) {
-        HomeCopies.update(home, disk);
+        update(home, disk);
       }
     }
     return home;
+  }
+
+  private static void update(Home home, Path disk) throws IOException {
+    HomeRepair repair = new HomeRepair(home, List.of());
+    repair.accept(() -> true);
+    repair.store();
+    HomeCopies.update(repair, disk);
+  }
+
+  /// The key files of a copy, with those that it has set aside.
+  private static List<String> keyFiles(Home copy) throws IOException {
+    List<String> texts = new ArrayList<>();
+    try (Stream<Path> all = Files.walk(copy.root())) {
+      for (Path file : all.filter(path -> path.toString().contains("master-keys")).toList()) {
+        texts.add(Files.readString(file));
+      }
+    }
+    return texts;
   }
 
   private void install() throws IOException {
@@ -100,10 +121,10 @@ class HomesIT {
   void aDamagedHomeDoesNotSpoilItsCopies() throws IOException {
     Home home = found();
     Files.delete(home.clusterFile());
-    assertThatThrownBy(() -> HomeCopies.update(home, second)).hasMessageContaining("damaged");
+    update(home, second);
 
-    assertThat(start(homes.of(disks)).root()).startsWithRaw(second);
-    assertThat(home.clusterFile()).exists();
+    assertThat(start(homes.of(disks)).clusterFile())
+        .hasSameTextualContentAs(HomeCopies.on(second).clusterFile());
   }
 
   @Test
@@ -111,7 +132,7 @@ class HomesIT {
     Home home = found();
     Files.move(second, system.resolve("away"));
     Files.createDirectory(second);
-    assertThatThrownBy(() -> HomeCopies.update(home, second)).hasMessageContaining("not mounted");
+    assertThatThrownBy(() -> update(home, second)).hasMessageContaining("not mounted");
     assertThat(second).isEmptyDirectory();
   }
 
@@ -146,14 +167,14 @@ class HomesIT {
         .noneMatch(path -> path.toString().matches(".*(lost|snapshot|aquota|device.json).*"));
     assertThat(HomeCopies.on(first).root().toFile().list())
         .containsOnly(
-            "machine.json", "etc", "rings", "tls", "keys", "devices", "starts", "copy-of");
+            "machine.json", "etc", "rings", "tls", "keys", "devices", "checksums", "copy-of");
   }
 
   @Test
   void aRingThatIsArrivingIsNotCopied() throws IOException {
     Home home = found();
     Files.createFile(home.rings().resolve(".object.ring.gz.1.arriving"));
-    HomeCopies.update(home, second);
+    update(home, second);
     assertThat(HomeCopies.on(second).rings()).isDirectoryNotContaining("glob:**.arriving");
   }
 
@@ -314,21 +335,17 @@ class HomesIT {
     Files.delete(home.keyFile());
     KeyFile.create(home.keyFile());
     start(start(home));
-    assertThat(copy.keys().toFile().listFiles())
-        .extracting(file -> Files.readString(file.toPath()))
-        .containsExactlyInAnyOrder(keys, Files.readString(home.keyFile()));
+    assertThat(keyFiles(copy)).containsExactlyInAnyOrder(keys, Files.readString(home.keyFile()));
   }
 
   @Test
-  void aRetiredVersionOfAKeyLeavesTheCopies() throws IOException {
+  void aRetiredVersionOfAKeyLeavesTheKeyFilesOfTheCopies() throws IOException {
     Home home = found();
     KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
     String rest = Files.readString(start(home).keyFile()).replaceAll("(?m)^default 1 .*", "");
     Files.writeString(home.keyFile(), rest);
     start(home);
-    assertThat(HomeCopies.on(second).keys().toFile().listFiles())
-        .extracting(file -> Files.readString(file.toPath()))
-        .containsExactly(rest);
+    assertThat(HomeCopies.on(second).keyFile()).hasContent(rest);
   }
 
   @Test
@@ -341,8 +358,6 @@ class HomesIT {
     start(home);
 
     assertThatThrownBy(() -> HomeCopies.remove(home, second)).hasMessageContaining("last copy");
-    assertThat(HomeCopies.on(second).keys().toFile().listFiles())
-        .extracting(file -> Files.readString(file.toPath()))
-        .containsExactlyInAnyOrder(older, newer);
+    assertThat(keyFiles(HomeCopies.on(second))).containsExactlyInAnyOrder(older, newer);
   }
 }
