@@ -82,7 +82,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
               + String.join(", ", Iterables.limit(lost, NAMED_LOSSES))
               + (lost.size() > NAMED_LOSSES ? ", and more" : ""),
           Remedy.of(
-              "bring back the disks that are away. If none has a sound replica, store them again from a backup, or delete these versions. martlet fsck lists the lost objects, and martlet fsck --give-up NAME deletes those that no client can delete"));
+              "bring back the disks that are away. If none has a sound replica, stop the server and try martlet object-server rebuild-index and martlet salvage, which read quarantine/. Otherwise store them again from a backup, or delete these versions. martlet fsck lists the lost objects, and martlet fsck --give-up NAME deletes those that no client can delete"));
     }
     clues
         .damage()

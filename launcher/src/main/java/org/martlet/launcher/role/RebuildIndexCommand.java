@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = {
       "Rebuild the index of devices from their volumes. Their server must be stopped.",
+      "Lost objects whose bytes can be read again are restored, also from quarantine.",
       "The old index is moved to the device's quarantine directory."
     })
 final class RebuildIndexCommand extends DirectoriesCommand {
@@ -44,7 +45,7 @@ final class RebuildIndexCommand extends DirectoriesCommand {
             ? ""
             : ", "
                 + report.damagedBytes()
-                + " bytes are damaged, and their objects are missing here";
+                + " bytes are damaged: run martlet status after the start";
     return "the index was rebuilt from " + report.records() + " records" + damage;
   }
 }

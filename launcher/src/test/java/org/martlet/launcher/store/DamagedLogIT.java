@@ -152,6 +152,7 @@ class DamagedLogIT {
     }
     site.start();
     site.stop();
+    assertThat(salvage().output()).contains("objects are missing or outdated");
     site.start();
     assertThat(site.complaints()).anyMatch(line -> line.startsWith("LOG_DAMAGED"));
 
@@ -270,6 +271,14 @@ class DamagedLogIT {
     assertThat(get("/files/large").status()).isEqualTo(503);
     site.stop();
     Map<String, byte[]> stored = Map.of("/files/large", LARGE, "/history/inline", inline);
+    assertSalvaged(stored);
+
+    Path volume = newestVolume(disk());
+    site.start();
+    site.must(Call.s3("PUT", "/files/later").document("later"));
+    site.live(Duration.ofDays(1));
+    site.stop();
+    assertThat(volume).as("compacted").doesNotExist();
     assertSalvaged(stored);
   }
 }

@@ -62,6 +62,7 @@ public final class SalvagedDevice implements Closeable {
   private final VolumeDirectory directory;
   private final Volumes volumes;
   private final RescueReader rescue;
+  private final List<Integer> gaps;
   private final DiskLock lock;
   private final List<String> doubts = new ArrayList<>();
 
@@ -86,6 +87,7 @@ public final class SalvagedDevice implements Closeable {
     this.directory = new VolumeDirectory(disk, log, id);
     this.volumes = new Volumes(directory);
     BlobFiles blobs = new BlobFiles(disk, root.resolve("blobs"), root.resolve("quarantine"));
+    this.gaps = ClosedDevice.volumesWithGaps(disk, root, directory, blobs);
     this.rescue = new RescueReader(disk, directory, blobs);
     this.lock =
         ClosedDevice.lockForReading(real, root)
@@ -119,6 +121,9 @@ public final class SalvagedDevice implements Closeable {
 
   void scan(OfflineDevice.IndexOpener indexes, Findings to) throws IOException {
     readQuarantine(to);
+    for (int volume : gaps) {
+      doubts.add("a server has skipped damage in " + directory.path(volume));
+    }
     LogPosition indexed = readIndex(indexes, to);
     List<VolumeInfo> found = directory.look().volumes();
     found.forEach(volumes::add);

@@ -1,5 +1,9 @@
 package org.martlet.objectserver.store.engine;
 
+import org.martlet.objectserver.volume.BlobFiles;
+import org.martlet.objectserver.volume.VolumeDirectory;
+import java.time.Instant;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,6 +39,14 @@ public final class ClosedDevice {
   public static Optional<DiskLock> lockForReading(Disk disk, Path root) throws IOException {
     Path file = root.resolve(LOCK);
     return disk.exists(file) ? disk.tryLockForReading(file) : Optional.of(() -> {});
+  }
+
+  /// The volumes in which a start has skipped damage that no check has explained.
+  public static List<Integer> volumesWithGaps(
+      Disk disk, Path root, VolumeDirectory volumes, BlobFiles blobs) throws IOException {
+    LogGaps gaps = new LogGaps(disk, root.resolve(DeviceOpening.QUARANTINE), volumes, Instant.MAX);
+    gaps.load(blobs.quarantinedNames());
+    return gaps.volumes();
   }
 
   /// Rebuilds the index of a device from its volumes; the old index goes to quarantine.

@@ -90,8 +90,12 @@ final class LogGaps {
     return gaps.stream().mapToInt(Gap::volume).max().orElse(0);
   }
 
+  List<Integer> volumes() {
+    return gaps.stream().map(Gap::volume).distinct().sorted().toList();
+  }
+
   int count() {
-    return isExplained ? 0 : (int) gaps.stream().mapToInt(Gap::volume).distinct().count();
+    return isExplained ? 0 : volumes().size();
   }
 
   /// A check that began at this moment has found no damage.
