@@ -333,11 +333,12 @@ class LostObjectsIT {
     assertLost(PLAIN, "/history/hidden");
     assertThat(get("/files/deleted").status()).isEqualTo(404);
     assertThat(get("/history/chosen").text()).isEqualTo("chosen");
-    assertThat(get("/files/changed").text()).startsWith("serial 2");
+    assertLost("/files/changed");
 
     site.stop();
     Files.write(volume, whole);
     restartWithoutIndexes();
+    assertThat(get("/files/changed").text()).startsWith("serial 2");
     assertThat(get(VERSIONED).text()).isEqualTo("serial 2");
     assertThat(get(PLAIN).text()).isEqualTo("serial 2");
   }

@@ -1,11 +1,9 @@
 package org.martlet.objectserver.store.engine;
 
-import org.martlet.objectserver.volume.BlobFiles;
-import org.martlet.objectserver.volume.VolumeDirectory;
-import java.time.Instant;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceLocked;
@@ -17,6 +15,8 @@ import org.martlet.common.disk.DiskLock;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.StoreEnvironment;
+import org.martlet.objectserver.volume.BlobFiles;
+import org.martlet.objectserver.volume.VolumeDirectory;
 import org.slf4j.LoggerFactory;
 
 /// What is done to a device before a server opens it.

@@ -2,10 +2,8 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.model.ObjectPath;
@@ -16,10 +14,8 @@ import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Losses;
 import org.martlet.objectserver.store.QuarantineListener;
 import org.martlet.objectserver.store.StoreFault;
-import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.Envelope;
 import org.martlet.objectserver.volume.MalformedRecord;
-import org.martlet.objectserver.volume.RecordLocation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +60,7 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
                 : Successors.of(key, found, Optional.empty()))
             .filter(any -> parts.format().keepsLosses());
     if (successor.map(DamagedRecords::isLoss).orElse(found.isLive())) {
-      keepRemains(found);
+      remains.keep(found);
     }
     if (replace(key, found, successor)) {
       parts.health().faults().quarantined();
@@ -74,15 +70,6 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
 
   private static boolean isLoss(Envelope envelope) {
     return envelope.record().state().data().loss().isPresent();
-  }
-
-  /// A blob is moved as a whole. A rebuild and a salvage find it by the copy of its record.
-  private void keepRemains(IndexEntry found) {
-    Set<RecordLocation> places = new HashSet<>(Set.of(found.record()));
-    if (found.body() instanceof BodyLocation.InRecord body) {
-      places.add(body.at());
-    }
-    places.forEach(at -> remains.keep(at.volume(), at.offset(), at.end()));
   }
 
   private Optional<Envelope> envelope(ObjectKey key, IndexEntry entry) throws DiskFault {

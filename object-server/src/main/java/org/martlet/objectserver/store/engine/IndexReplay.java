@@ -46,7 +46,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final DamageListener listener;
   private final Remains remains;
   private final Set<ObjectKey> survivors = new HashSet<>();
-  private final RecordReader reader;
+  private final Volumes volumes;
   private final ReplayFindings findings = new ReplayFindings();
   private @Nullable List<Long> released;
   private IndexChange change;
@@ -75,7 +75,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
     this.listener = listener;
     this.index = index;
     this.scanner = new VolumeScanner(volumes);
-    this.reader = new RecordReader(volumes);
+    this.volumes = volumes;
     this.summaries = summaries;
     this.released = keepsReleased ? new ArrayList<>() : null;
     this.change = index.change();
@@ -113,12 +113,28 @@ final class IndexReplay implements VolumeScanner.Visitor {
   public void record(RecordHeader header, @Nullable Envelope envelope, RecordLocation at)
       throws IOException {
     IndexEntry entry = IndexEntry.of(header, envelope, at);
-    if (entry.isLoss()
-        && header.kind() == LostRanges.KIND
-        && isLossOf(change.get(header.key()), entry)) {
+    IndexEntry before = header.kind() == LostRanges.KIND ? change.get(header.key()) : null;
+    if (before == null || !isLossOf(before, entry)) {
+      apply(header.key(), entry);
+    } else if (before.sequence() >= entry.sequence()) {
       survivors.add(header.key());
+      apply(header.key(), entry);
+    } else {
+      // Only a change of the attributes is missing. The copy says that its entry was the last.
+      remains.keep(at.volume(), at.offset(), at.end());
+      applyUnknown(header.key(), entry);
     }
-    apply(header.key(), entry);
+  }
+
+  /// Applies an entry whose state is unknown. It may only have changed the attributes of the body
+  /// before it, so that is kept for a salvage. A rebuild must not restore the earlier attributes.
+  private void applyUnknown(ObjectKey key, IndexEntry entry) throws IOException {
+    IndexEntry before = change.get(key);
+    if (before != null && before.isLive() && !before.isLoss()) {
+      remains.keep(before);
+    }
+    apply(key, entry);
+    findings.lost(key, entry.sequence(), entry.record());
   }
 
   private void apply(ObjectKey key, IndexEntry entry) throws IOException {
@@ -127,7 +143,11 @@ final class IndexReplay implements VolumeScanner.Visitor {
     if (before == null
         || (!hasSurvived(key, before, entry) && before.sequence() < entry.sequence())) {
       change.set(key, before, entry);
-      if (!isLoss(key, entry)) {
+      if (entry.body() instanceof BodyLocation.InRecord(RecordLocation body)
+          && volumes.get(body.volume()) == null) {
+        findings.damaged(key, Optional.empty());
+        findings.lost(key, entry.sequence(), entry.record());
+      } else if (!isLoss(key, entry)) {
         findings.replaced(key);
       } else if (before != null && before.isPresent() && !before.isLoss()) {
         findings.lost(key, before.sequence(), before.record());
@@ -143,14 +163,14 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private boolean isLoss(ObjectKey key, IndexEntry entry) throws IOException {
     try {
       return (key.isFragment() && !entry.isPresent())
-          ? reader.readKind(key, entry.record()) == RecordKind.QUARANTINE
+          ? new RecordReader(volumes).readKind(key, entry.record()) == RecordKind.QUARANTINE
           : entry.isLoss();
     } catch (MalformedRecord damaged) {
       return true;
     }
   }
 
-  /// Whether a loss record yields to an earlier record of the same body: see [LostRanges].
+  /// Whether a loss record yields to the record of a volume that is back: see [LostRanges].
   private boolean hasSurvived(ObjectKey key, IndexEntry before, IndexEntry entry) {
     return survivors.contains(key) && isLossOf(before, entry);
   }
@@ -178,17 +198,12 @@ final class IndexReplay implements VolumeScanner.Visitor {
     RecordLocation at = damaged.at();
     LOG.error("the record of {} is damaged at {}", key, at);
     count(at.volume(), at.offset(), at.end(), !damaged.isCorrected() && !key.isOfVersion());
-    IndexEntry before = change.get(key);
-    IndexEntry entry = IndexEntry.of(damaged);
-    apply(key, entry);
-    if (!damaged.isCorrected()
-        && before != null
-        && before.body() instanceof BodyLocation.InRecord(RecordLocation body)) {
-      // The damaged record may only have changed the attributes of this body.
-      remains.keep(body.volume(), body.offset(), body.end());
+    if (damaged.isCorrected()) {
+      apply(key, IndexEntry.of(damaged));
+      findings.lost(key, damaged.header().sequence(), at);
+    } else {
+      applyUnknown(key, IndexEntry.of(damaged));
     }
-    // No earlier record may be restored in its place.
-    findings.lost(key, entry.sequence(), at);
     findings.damaged(key, Optional.ofNullable(damaged.envelope()).map(one -> one.record().path()));
   }
 

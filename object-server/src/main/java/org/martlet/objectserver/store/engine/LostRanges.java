@@ -17,8 +17,8 @@ import org.martlet.objectserver.volume.VolumeWriter;
 ///
 /// @param ends of the volumes that are there
 record LostRanges(ObjectIndex index, Map<Integer, Long> ends) {
-  /// No other loss record has this kind. Only the new metadata of a body may be lost, or the volume
-  /// may come back, so a rebuild prefers any record of the same body.
+  /// No other loss record has this kind. The volume may come back, and a rebuild then prefers the
+  /// record whose place this one has taken.
   static final RecordKind KIND = RecordKind.PUT_BLOB;
 
   /// Writes the successors into a new volume, if there are any. Each gets the sequence of its lost

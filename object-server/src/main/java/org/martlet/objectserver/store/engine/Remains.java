@@ -6,6 +6,9 @@ import java.nio.file.Path;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.SpaceUse;
+import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.volume.BodyLocation;
+import org.martlet.objectserver.volume.RecordLocation;
 import org.martlet.objectserver.volume.VolumeDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +38,15 @@ final class Remains {
   /// Whether [#keep] has met anything but zeros.
   synchronized boolean hasMetAny() {
     return hasMetAny;
+  }
+
+  /// Keeps a record and its small body. A rebuild and a salvage find a blob by that copy.
+  void keep(IndexEntry entry) {
+    RecordLocation record = entry.record();
+    keep(record.volume(), record.offset(), record.end());
+    if (entry.body() instanceof BodyLocation.InRecord(RecordLocation body)) {
+      keep(body.volume(), body.offset(), body.end());
+    }
   }
 
   /// Leaves out the zeros at the end. The copy is durable on return.

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
+import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.RecordLocation;
 import org.martlet.objectserver.volume.RescueReader;
@@ -45,8 +46,9 @@ final class ReplayFindings {
     }
   }
 
-  /// Notes that a later entry has replaced whatever was lost.
+  /// Notes that a later entry has replaced whatever was damaged or lost.
   void replaced(ObjectKey key) {
+    damaged.remove(key);
     beforeLoss.remove(key);
   }
 
@@ -59,7 +61,7 @@ final class ReplayFindings {
     try {
       for (var entry : damaged.entrySet()) {
         try {
-          reads.read(entry.getKey());
+          reads.open(entry.getKey()).ifPresent(OpenObject::close);
         } catch (StoreFault.Damaged replaced) {
           if (entry.getValue().isPresent()) {
             store.losses().name(entry.getKey(), entry.getValue().get());

@@ -190,6 +190,29 @@ class DamagedEntryTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"POST", "REGISTER"})
+  void earlierAttributesNeverStandInForThoseOfAMissingVolume(Change change) throws IOException {
+    crashAfter(change, true);
+    Path volume = volume(machine);
+    Path away = Machine.ROOT.resolve("away");
+    machine.disk.rename(volume, away);
+    try (LogDeviceStore store = machine.open()) {
+      assertThat(served(store)).isEmpty();
+      store.compact();
+    }
+    try (LogDeviceStore store = rebuilt(machine)) {
+      assertThat(served(store)).isEmpty();
+    }
+    machine.disk.rename(away, volume);
+
+    try (LogDeviceStore store = machine.open();
+        OpenObject object = store.open(KEY).orElseThrow()) {
+      assertThat(object.object().record()).isEqualTo(newest);
+      assertThat(Samples.bodyOf(object, 9000)).isEqualTo(OLD);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aBodyComesBackFromQuarantineWhenItsVolumeIsCompacted(boolean isBlob) throws IOException {
     crashAfter(isBlob ? Change.BLOB : Change.PUT, true);

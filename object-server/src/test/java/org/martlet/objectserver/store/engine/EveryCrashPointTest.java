@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.kv.StandInThreads;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -200,6 +201,16 @@ class EveryCrashPointTest {
     Map<ObjectKey, Reference.Held> found;
     Machine again;
     try {
+      if (state.name().contains("x@")) {
+        // The power may have gone before the damage was met.
+        for (IndexedObject object : Everything.of(store)) {
+          try {
+            SteppedDevice.body(store, object.key());
+          } catch (StoreFault.Damaged e) {
+            assertThat(object.key().isFragment()).isTrue();
+          }
+        }
+      }
       found = CrashInvariants.found(store);
       CrashInvariants.acknowledgedIsDurable(found, state.allowed());
       CrashInvariants.unacknowledgedIsWholeOrAbsent(found, state.allowed());

@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
+import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
 
@@ -65,7 +67,7 @@ import org.martlet.objectserver.store.StoreFault;
 /// | `Z` | put a fragment of A, then the coded record that names it |
 /// | `z` | put a fragment of A as a blob, which no record names |
 /// | `f` | drop the oldest fragment |
-/// | `x` | read wrong bytes of the oldest fragment |
+/// | `x` | damage the oldest fragment, and read it |
 /// | `E` | a put of C whose sync fails (EIO) and drops what was written; restart the process |
 final class SteppedDevice implements AutoCloseable {
   static final String LETTERS = "PLODFXWQRGKCSTE";
@@ -301,16 +303,36 @@ final class SteppedDevice implements AutoCloseable {
     return new Mutation.Forget(A, reason, a.sequence());
   }
 
-  private void quarantine(ObjectKey key) {
+  private void quarantine(ObjectKey key) throws IOException {
     Reference after = known.copy();
     after.set(key, Optional.empty());
     answer = new CompletableFuture<>();
     next = List.of(after);
-    machine.faults.inject(DiskOperation.READ, Fault.WRONG_BYTES);
-    assertThatThrownBy(() -> store.open(key).orElseThrow().close())
-        .isInstanceOf(StoreFault.Damaged.class);
+    if (key.isFragment()) {
+      // A rebuild restores a fragment whose bytes were only misread.
+      damageBody(key);
+    } else {
+      machine.faults.inject(DiskOperation.READ, Fault.WRONG_BYTES);
+    }
+    assertThatThrownBy(() -> body(store, key)).isInstanceOf(StoreFault.Damaged.class);
     known = after;
     next = List.of();
+  }
+
+  static byte[] body(LogDeviceStore store, ObjectKey key) throws IOException {
+    try (OpenObject object = store.open(key).orElseThrow()) {
+      return Samples.bodyOf(object, 1 << 16);
+    }
+  }
+
+  private void damageBody(ObjectKey key) throws IOException {
+    byte[] body = body(store, key);
+    for (var file : machine.disk.contents().entrySet()) {
+      int at = Bytes.indexOf(file.getValue(), body);
+      if (at >= 0) {
+        machine.flip(file.getKey(), at);
+      }
+    }
   }
 
   private void restart(Machine again) throws IOException {
