@@ -8,15 +8,16 @@ import { shown, sizeText } from './words.js';
 const isPlace = one => one.place.role.startsWith('primary');
 const isRight = one => (one.newest ?? one.agrees) && one.sound !== false;
 
-export function outcome({ kind, healthy, copies, listings, body, verdict, not_found }) {
+export function outcome({ kind, healthy, copies, listings, body, content, verdict, not_found }) {
   if (not_found) return shown(verdict[0]);
-  if (body?.fragments.some(one => fragmentInWords(one)[1])) return verdict[0];
+  if (content?.trouble || body?.fragments.some(one => fragmentInWords(one)[1])) return verdict[0];
   const all = [...copies, ...listings], places = all.filter(isPlace), newest = all.find(one => one.newest ?? one.agrees);
   if (!newest) return all.some(one => one.state === 'unknown') ? 'No disk that answers has it.' : 'No disk has it.';
   if (newest.state === 'deleted') return healthy ? 'It is deleted.' : 'It is deleted, but not everywhere yet.';
   const right = places.filter(isRight).length;
   if (right < places.length) return `Only ${right} of ${places.length} replicas ${right === 1 ? 'is' : 'are'} in place and sound.`;
   if (!healthy) return `All ${places.length} replicas are right, but not the listings.`;
+  if (content) return content.skipped ? 'No damage is known, but the time was too short to read all of it.' : 'Its manifest and all its parts are in place and sound.';
   if (body) return 'Its record and all fragments of its body are in place and sound.';
   if (places.length === 1) return kind === 'object' ? 'Its only replica is in place and sound.' : 'There is one replica of its listing.';
   return kind === 'object' ? `All ${places.length} replicas are in place and sound.` : `All ${places.length} replicas of its listing agree.`;
@@ -44,12 +45,12 @@ function Fragments({ fragments, fragment_bytes }) {
         <td class="num">${one.index !== null && sizeText(fragment_bytes)}</td></tr>`; })}</tbody></table></div>`;
 }
 
-function Copies({ kind, copies, listings }) {
+function Copies({ kind, copies, listings, content }) {
   const isObject = kind === 'object';
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Replicas"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th class="wide">Zone</th><th>Role</th><th>Replica</th>${!isObject && html`<th class="num">Objects</th>`}<th class="num">Size</th></tr></thead>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Replicas"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th class="wide">Zone</th><th>Role</th><th>${content ? 'Replica of the manifest' : 'Replica'}</th>${!isObject && html`<th class="num">Objects</th>`}<th class="num">Size</th></tr></thead>
     <tbody>${(isObject ? copies : listings).map(one => { const [state, wrong] = inWords(one), has = one.state === 'live'; return html`
       <tr><td>${one.place.node}</td><td>${one.place.device}</td><td class="wide">${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
-        ${!isObject && html`<td class="num">${has && one.objects.toLocaleString()}</td>`}<td class="num">${has && sizeText((isObject ? one.size : one.bytes) ?? 0)}</td></tr>`; })}</tbody></table></div>`;
+        ${!isObject && html`<td class="num">${has && one.objects.toLocaleString()}</td>`}<td class="num">${has && sizeText(content?.size ?? (isObject ? one.size : one.bytes) ?? 0)}</td></tr>`; })}</tbody></table></div>`;
 }
 
 export function Where({ place }) {

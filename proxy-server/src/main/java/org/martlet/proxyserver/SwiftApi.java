@@ -111,7 +111,8 @@ final class SwiftApi {
     OperatorRules rules = reloadable.rules();
     SyncReceiver receiver =
         new SyncReceiver(
-            new SyncedWrites(layers.objects(), layers.foreign(), services.access()),
+            new SyncedWrites(
+                layers.objects(), layers.foreign(), layers.repair(), services.access()),
             new ManifestUpload(layers.large(), config.largeObjects(), layers.heap())::withStored,
             config.constraints());
     return new SyncAuthentication(

@@ -19,6 +19,8 @@ import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.classes.ClassedObjects;
 import org.martlet.storageservice.classes.StorageClasses;
 import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.content.ContentRepair;
+import org.martlet.storageservice.content.SegmentLosses;
 import org.martlet.storageservice.digest.Md5Groups;
 import org.martlet.storageservice.large.ContentEncrypter;
 import org.martlet.storageservice.large.DynamicLargeObjects;
@@ -165,7 +167,7 @@ public record ObjectLayers(
         archiving,
         joined,
         dynamic,
-        new LargeObjects(uppermost, access, versions::delete, heap),
+        large(uppermost, access, versions, coding, heap),
         versions,
         new ObjectTags(registers),
         new ObjectAcls(registers, access),
@@ -177,13 +179,33 @@ public record ObjectLayers(
             timestamps),
         new InPlaceMover(access, replicated, coded, timestamps, new SecureRandom()),
         new PolicyCopier(replicated, coded, coding, timestamps),
-        new ForeignWrites(access, intake, store, writer, racing, locks),
+        new ForeignWrites(access, intake, store, coded, writer, racing, locks),
         racing,
         coding,
         holds,
         hedging,
         heap,
         UnaryOperator.identity());
+  }
+
+  private static LargeObjects large(
+      Objects objects,
+      ObjectAccess access,
+      ObjectVersions versions,
+      Coding coding,
+      SharedMemory heap) {
+    return new LargeObjects(
+        objects,
+        access,
+        versions::delete,
+        new SegmentLosses(coding.writer().cluster(), access),
+        heap);
+  }
+
+  /// Mends versions with the bytes of other stores.
+  public ContentRepair repair() {
+    return new ContentRepair(
+        coding.writer().cluster(), coding.policies().access(), foreign, stored);
   }
 
   /// The storage classes that users may choose.
@@ -208,7 +230,7 @@ public record ObjectLayers(
         stored,
         joined,
         dynamic,
-        new LargeObjects(limited, access, versions::delete, heap),
+        large(limited, access, versions, coding, heap),
         versions,
         tags,
         acls,

@@ -1,19 +1,23 @@
 package org.martlet.storageservice;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
@@ -28,6 +32,7 @@ import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Objects.Stored;
@@ -186,7 +191,7 @@ final class UploadParts {
               record(upload, number),
               Reading.head().with(consistency).withoutCustomerKey());
     } catch (Failure failure) {
-      if (failure.kind() == Failure.Kind.MISSING) {
+      if (isGone(failure)) {
         return Optional.empty();
       }
       throw failure;
@@ -217,7 +222,7 @@ final class UploadParts {
   ///
   /// @param etags the expected ETag for each number, in ascending order; if a majority shows
   ///     another one, the handoffs are asked too
-  /// @return only parts with the expected ETag
+  /// @return only parts with the expected ETag whose bytes can be read
   Map<Integer, Recorded> find(
       Caller caller, OpenUpload upload, Map<Integer, String> etags, Predicate<UploadedPart> wanted)
       throws InterruptedException {
@@ -242,27 +247,75 @@ final class UploadParts {
             firstWrong.accumulateAndGet(number, Math::min);
           }
         });
+    Map<ObjectPath, Kind> troubles = troubles(caller, upload, found.values());
+    FewAtOnce.each(
+        List.copyOf(found.values()),
+        atOnce,
+        part -> {
+          ObjectPath bytes = in(upload, part.name());
+          Kind trouble = troubles.get(bytes);
+          if (trouble != null
+              && (trouble.isDamage() || (trouble == Kind.UNCHECKED && !opens(caller, bytes)))) {
+            found.remove(part.part().number());
+          }
+        });
     return found;
   }
 
-  /// The stored parts, in order.
+  private Map<ObjectPath, Kind> troubles(
+      Caller caller, OpenUpload upload, Collection<Recorded> parts) throws InterruptedException {
+    return store.troubles(caller, parts.stream().map(part -> in(upload, part.name())).toList());
+  }
+
+  /// Decides about a part that silent devices have left unchecked: a read waits for those it needs.
+  private boolean opens(Caller caller, ObjectPath bytes) throws InterruptedException {
+    try {
+      objects
+          .read(caller, bytes, Reading.content().withRange(new ByteRange(0, 1)).withoutKeys())
+          .discard();
+      return true;
+    } catch (Failure failure) {
+      if (isGone(failure)) {
+        return false;
+      }
+      throw failure;
+    }
+  }
+
+  /// The client can send such a part again.
+  private static boolean isGone(Failure failure) {
+    return failure.kind() == Failure.Kind.MISSING || failure instanceof LostFailure;
+  }
+
+  /// The stored parts, in order, without those whose bytes are lost.
   ///
   /// @param after only those with a greater number
   List<UploadedPart> list(Caller caller, OpenUpload upload, int after, int limit)
       throws InterruptedException {
     String prefix = upload.token() + RECORD;
-    ListingPart wanted = ListingPart.first(limit).withPrefix(prefix).after(prefix + digits(after));
-    List<Integer> numbers = new ArrayList<>();
-    for (UploadStore.Row row : store.list(caller, upload.parts(), wanted)) {
-      numbers.add(Integer.parseInt(row.name().substring(prefix.length())));
+    List<UploadedPart> listed = new ArrayList<>();
+    String marker = prefix + digits(after);
+    // A short page would tell the client that there are no further parts.
+    while (listed.size() < limit) {
+      int wanted = limit - listed.size();
+      List<UploadStore.Row> rows =
+          store.list(
+              caller, upload.parts(), ListingPart.first(wanted).withPrefix(prefix).after(marker));
+      List<Integer> numbers =
+          rows.stream().map(row -> Integer.valueOf(row.name().substring(prefix.length()))).toList();
+      List<Recorded> found =
+          FewAtOnce.found(
+              numbers, atOnce, number -> find(caller, upload, number, Consistency.NEWEST));
+      Set<ObjectPath> lost =
+          Maps.filterValues(troubles(caller, upload, found), Kind::isDamage).keySet();
+      found.stream()
+          .filter(part -> !lost.contains(in(upload, part.name())))
+          .forEach(part -> listed.add(part.part()));
+      if (rows.size() < wanted) {
+        break;
+      }
+      marker = rows.getLast().name();
     }
-    Map<Integer, UploadedPart> found = new ConcurrentSkipListMap<>();
-    FewAtOnce.each(
-        numbers,
-        atOnce,
-        number ->
-            find(caller, upload, number, Consistency.NEWEST)
-                .ifPresent(recorded -> found.put(number, recorded.part())));
-    return List.copyOf(found.values());
+    return List.copyOf(listed);
   }
 }

@@ -1,6 +1,9 @@
 package org.martlet.storageservice;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ListingPart;
@@ -28,6 +31,10 @@ interface UploadStore {
 
   /// Keeps the parts of an upload during some work, even if the upload ends.
   <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException;
+
+  /// The troubles of stored parts: see [ReadabilityCheck].
+  Map<ObjectPath, Kind> troubles(Caller caller, Collection<ObjectPath> parts)
+      throws InterruptedException;
 
   /// A part of a container's listing, in order; empty if the container does not exist.
   List<Row> list(Caller caller, ObjectPath container, ListingPart part) throws InterruptedException;

@@ -104,7 +104,7 @@ public final class Uploads {
         layers.objects(),
         layers.large(),
         access,
-        new ContainerUploads(containers, layers.holds()),
+        new ContainerUploads(containers, layers.holds(), layers.coding().writer().cluster()),
         clock,
         random,
         AT_ONCE);
@@ -193,7 +193,7 @@ public final class Uploads {
     return parts.put(new FollowUp(caller), upload, number, body, md5, facts);
   }
 
-  /// The stored parts, in order.
+  /// The stored parts, in order, without those whose bytes are lost.
   ///
   /// @param after only those with a greater number
   public List<UploadedPart> parts(Caller caller, OpenUpload upload, int after, int limit)
@@ -209,7 +209,7 @@ public final class Uploads {
     /// An earlier request has made the object from these parts.
     record Earlier() implements Completion {}
 
-    /// There is no part with that number and ETag. Nothing was changed.
+    /// There is no part with that number and ETag, or its bytes are lost. Nothing was changed.
     record Missing(int number, String etag) implements Completion {}
 
     /// Only the last part may be so small. Nothing was changed.

@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.model.ObjectPath;
@@ -66,6 +69,7 @@ public final class MemoryUploads {
             objects,
             new ObjectAccess(info),
             (caller, path, version) -> {},
+            (caller, segments) -> Set.of(),
             new SharedMemory(1 << 30)),
         new ObjectAccess(info),
         new Store(),
@@ -118,6 +122,11 @@ public final class MemoryUploads {
     @Override
     public <T> T holding(UploadToken upload, Work<T> work) throws InterruptedException {
       return work.run();
+    }
+
+    @Override
+    public Map<ObjectPath, Kind> troubles(Caller caller, Collection<ObjectPath> parts) {
+      return Map.of();
     }
 
     @Override

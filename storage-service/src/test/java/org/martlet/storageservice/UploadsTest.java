@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -343,6 +344,7 @@ class UploadsTest {
             memory.objects(),
             new ObjectAccess(new FixedInfo()),
             (who, path, version) -> {},
+            (who, segments) -> Set.of(),
             new SharedMemory(1 << 30));
     assertThat(large.delete(caller, photo("a"), Optional.empty()))
         .contains(new LargeObjects.Deleted(1, 0, List.of()));

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "Find an object, a bucket or an account: ask every replica, and the same number of"
           + " handoffs, what they have. Show their timestamps, which replica is the newest, whether"
           + " all checksums are right and whether it is listed, and explain the result.",
-      "Each device reads and verifies the whole object, or its fragment. Nothing is changed."
+      "Each device reads and verifies the whole object, or its fragment, and so with the parts or segments of a large object. Nothing is changed."
     },
     footer = {
       "",

@@ -37,6 +37,10 @@ record WhereSheet(WhereReport report, Paint paint) {
         .map(WhereReport.Copy::form)
         .map(WhereReport.Form::storageClass)
         .ifPresent(name -> rows.put("storage class", name));
+    Optional.ofNullable(report.content())
+        .map(WhereReport.Content::size)
+        .ifPresent(
+            size -> rows.put("size", size + " bytes; the replicas are those of its manifest"));
     WhereReport.Body body = report.body();
     if (body != null) {
       rows.put(

@@ -237,7 +237,7 @@ public final class BackendClient {
   }
 
   /// Whether it is worth waiting for a device that is not needed.
-  boolean isPunctual(BackendNode node) {
+  public boolean isPunctual(BackendNode node) {
     return !needsStandIn(node) && attendance.of(node.device()) != State.LATE;
   }
 

@@ -43,6 +43,8 @@ public final class Devices {
 
   private final StorageCluster cluster;
   private final Priority priority;
+  private final Duration patience;
+  private final boolean needsMajorities;
   private final Map<String, ReplicaFault> silent = new ConcurrentSkipListMap<>();
 
   public interface Question<T> {
@@ -50,8 +52,21 @@ public final class Devices {
   }
 
   public Devices(StorageCluster cluster, Priority priority) {
+    this(cluster, priority, PATIENCE, true);
+  }
+
+  private Devices(
+      StorageCluster cluster, Priority priority, Duration patience, boolean needsMajorities) {
     this.cluster = cluster;
     this.priority = priority;
+    this.patience = patience;
+    this.needsMajorities = needsMajorities;
+  }
+
+  /// For a request that somebody waits for: a device that is late or failing is silent from the
+  /// start, and any number of answers will do.
+  public static Devices withinReach(StorageCluster cluster, Duration patience) {
+    return new Devices(cluster, Priority.UNPACED, patience, false);
   }
 
   public StorageCluster cluster() {
@@ -97,16 +112,24 @@ public final class Devices {
   }
 
   public DeviceCalls calls(RingDevice device) {
-    return cluster
-        .client()
-        .calls(new BackendNode(device, new PartitionId(0), false), PATIENCE)
-        .at(priority);
+    return cluster.client().calls(node(device), patience).at(priority);
+  }
+
+  private static BackendNode node(RingDevice device) {
+    return new BackendNode(device, new PartitionId(0), false);
   }
 
   /// The answers of those that are not silent.
   @CanIgnoreReturnValue
   public <T> Map<RingDevice, T> ask(Collection<RingDevice> devices, Question<T> question)
       throws InterruptedException {
+    for (RingDevice device : devices) {
+      if (!needsMajorities && !cluster.client().isPunctual(node(device))) {
+        String key = BackendNode.key(device);
+        silent.put(
+            key, new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, key + " is late or failing"));
+      }
+    }
     List<RingDevice> asked = devices.stream().filter(this::answers).toList();
     Map<RingDevice, T> answers = new HashMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -155,7 +178,7 @@ public final class Devices {
 
   /// @param votes false for a device whose answer counts only if all primaries answer
   void mustMeetEveryMajority(RingHolder holder, Predicate<RingDevice> votes) throws ReplicaFault {
-    if (of(holder).stream().allMatch(this::answers)) {
+    if (!needsMajorities || of(holder).stream().allMatch(this::answers)) {
       return;
     }
     for (List<RingDevice> primaries :

@@ -100,7 +100,11 @@ public final class Containers {
     if (row.isEmpty()) {
       return info.incarnation().isClosed() ? RowVerdict.CLOSED_CONTAINER : RowVerdict.LISTED;
     }
-    if (store.read(from -> covers(from, id, row.get()))) {
+    Optional<ListingRow> listed = store.read(from -> stored(from, id, row.get()));
+    if (listed.filter(one -> isLaterDeletion(one, row.get())).isPresent()) {
+      return RowVerdict.DELETED_LATER;
+    }
+    if (listed.map(one -> covers(one, row.get())).orElse(!RowType.OBJECTS.isLive(row.get()))) {
       return RowVerdict.LISTED;
     }
     return state.exists() || row.get().data().isAfter(info.deleted())
@@ -108,14 +112,24 @@ public final class Containers {
         : RowVerdict.DELETED_CONTAINER;
   }
 
-  private static boolean covers(KeyValueReader from, ListingId id, ListingRow row)
+  private static Optional<ListingRow> stored(KeyValueReader from, ListingId id, ListingRow row)
       throws KeyValueFault {
     String name = RowType.OBJECTS.name(row);
     StoredRows.Stored stored = StoredRows.find(from, id, name, true);
-    if (stored == null) {
-      return !RowType.OBJECTS.isLive(row);
-    }
-    ListingRow listed = RowType.OBJECTS.decode(name, stored.value());
+    return stored == null
+        ? Optional.empty()
+        : Optional.of(RowType.OBJECTS.decode(name, stored.value()));
+  }
+
+  /// A record in another storage policy than its row is left to the reconciler.
+  private static boolean isLaterDeletion(ListingRow listed, ListingRow row) {
+    return RowType.OBJECTS.isLive(row)
+        && !RowType.OBJECTS.isLive(listed)
+        && listed.policy() == row.policy()
+        && listed.data().isAfter(row.data());
+  }
+
+  private static boolean covers(ListingRow listed, ListingRow row) {
     ListingRow merged = RowType.OBJECTS.merge(listed, row);
     return RowType.OBJECTS.isLive(listed)
         ? merged.data().equals(listed.data()) && RowType.OBJECTS.isLive(merged)

@@ -4,10 +4,14 @@ import com.google.common.collect.Comparators;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.BackendConfig;
+import org.martlet.clusterclient.backend.ErrorLimiter;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
@@ -112,6 +116,16 @@ public final class NodeClient implements AutoCloseable {
     signature.sign(server, method, target, body.length, headers);
     Body sent = body.length == 0 ? Body.empty() : Bodies.sliced(body, () -> {});
     return client.send(server, new Request(method, target, headers, sent), timeouts);
+  }
+
+  /// Makes a client that reads by majorities, over the connections of this one.
+  public StorageCluster storage(Cluster cluster) {
+    BackendConfig config = BackendConfig.defaults().with(timeouts);
+    InstantSource clock = cluster.timing();
+    ErrorLimiter limiter = new ErrorLimiter(config.errorLimit(), config.errorInterval(), clock);
+    return cluster
+        .view(clock)
+        .client(client, config, limiter, (witness, policy, hash) -> {}, clock);
   }
 
   /// Sends a request without a body.

@@ -1,5 +1,6 @@
 package org.martlet.control.status;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
 import java.util.Collection;
@@ -9,9 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.json.Lenient;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.recon.DevicesReport;
 import org.martlet.common.recon.LossReport;
@@ -63,12 +67,14 @@ public record Damage(
       }
     }
     Set<String> lost = new TreeSet<>();
+    Supplier<LostPartNames> parts =
+        Suppliers.memoize(() -> new LostPartNames(nodes.storage(), nodes.cluster().timing()));
     holders(nodes, asked)
         .asMap()
         .forEach(
             (version, holders) -> {
               if (2 * holders.size() > replicas(survey, version.policy)) {
-                lost.add(inWords(version, holders));
+                lost.addAll(names(version, holders, parts));
                 holders.forEach(holder -> unrepaired.merge(holder.device, -1L, Long::sum));
               }
             });
@@ -135,16 +141,37 @@ public record Damage(
         .sum();
   }
 
-  private static String inWords(Key version, Collection<Holder> holders) {
-    String name =
-        holders.stream()
-            .map(Holder::path)
-            .filter(path -> !path.isEmpty())
-            .findAny()
-            .map(Sheet::shown)
-            .orElse("an object whose name has the hash " + version.hash);
-    return version.id.equals(VersionId.NULL.toString())
-        ? name
-        : name + " (version " + version.id + ")";
+  private static List<String> names(
+      Key version, Collection<Holder> holders, Supplier<LostPartNames> parts) {
+    String path =
+        holders.stream().map(Holder::path).filter(text -> !text.isEmpty()).findAny().orElse("");
+    if (path.startsWith("/" + UploadNames.account(""))) {
+      return parts.get().of(ObjectPath.parseObject(path));
+    }
+    return List.of(
+        inWords(
+            path.isEmpty()
+                ? "an object whose name has the hash " + version.hash
+                : Sheet.shown(path),
+            version.id));
+  }
+
+  static String inWords(String name, String version) {
+    return version.equals(VersionId.NULL.toString()) ? name : name + " (version " + version + ")";
+  }
+
+  /// Takes the objects that are lost out of what the rings say about every object.
+  ClusterStatus.Copies qualify(ClusterStatus.Copies copies, List<Erasure> erasure) {
+    if (lost.isEmpty()
+        && unrecorded.isEmpty()
+        && erasure.stream().allMatch(one -> one.bodiesBelow(one.needed()) == 0)) {
+      return copies;
+    }
+    return new ClusterStatus.Copies(
+        "Some objects cannot be read. "
+            + copies.now().replace("Every object", "Every other object"),
+        copies.later().replace("every object", "every other object"),
+        copies.checked(),
+        copies.policies());
   }
 }

@@ -22,7 +22,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
           policy,
           have(unreadable) + " too few fragments online, and cannot be read",
           Remedy.of(
-              "bring back the disks and machines that are away, and erase none of them; martlet where shows the fragments of an object"));
+              "bring back the disks and machines that are away, and erase none of them; martlet fsck names the objects, and martlet where shows the fragments of each"));
       return;
     }
     boolean isExplained =

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
@@ -71,6 +72,10 @@ public final class StorageNodes implements AutoCloseable {
 
   public Cluster cluster() {
     return cluster;
+  }
+
+  StorageCluster storage() {
+    return client.storage(cluster);
   }
 
   /// The servers of the object rings, in the order of their addresses.

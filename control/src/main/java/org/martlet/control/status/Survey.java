@@ -115,6 +115,7 @@ public final class Survey {
     List<Erasure> erasure = erasure(devices);
     OwnObjects.Found own = nodes.ownObjects(this::hasListings);
     JobSurvey jobs = JobSurvey.of(nodes, firsts(), proxies);
+    Damage damage = Damage.of(this, nodes);
     ClusterStatus status =
         new ClusterStatus(
             ClusterStatus.FORMAT,
@@ -133,7 +134,7 @@ public final class Survey {
             explained(
                 new Capacities(devices, isMoving ? List.of() : Filling.of(this))
                     .of(objectRings(), storedByPolicy(), own.byPolicy(), bodies(erasure))),
-            copies,
+            damage.qualify(copies, erasure),
             Remaining.of(passes),
             consistency(proxies).status(copies, passes, outbox),
             erasure,
@@ -141,8 +142,7 @@ public final class Survey {
             own.hasMirrors() ? jobs.mirrors() : MirrorOverview.NONE);
     return new Warnings(
             status,
-            new ClueReading(this, cluster)
-                .clues(devices, own.oldestImport(), Damage.of(this, nodes)),
+            new ClueReading(this, cluster).clues(devices, own.oldestImport(), damage),
             cluster.health(),
             asked)
         .added();

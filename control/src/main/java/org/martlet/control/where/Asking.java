@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
@@ -17,7 +18,7 @@ import org.martlet.control.where.WhereReport.Place;
 ///
 /// - Bound: 64 running requests. Each answer has a time limit until its last byte, and may have 1
 ///   MiB.
-/// - Threads: one.
+/// - Threads: any.
 public final class Asking implements AutoCloseable {
   private static final int AT_ONCE = 64;
   private static final int MAX_ANSWER = 1 << 20;
@@ -29,6 +30,14 @@ public final class Asking implements AutoCloseable {
   public Asking(Cluster cluster, Duration patience) {
     this.client = new NodeClient(cluster, patience);
     this.patience = patience;
+  }
+
+  StorageCluster storage(Cluster cluster) {
+    return client.storage(cluster);
+  }
+
+  Duration patience() {
+    return patience;
   }
 
   /// @param target path and query

@@ -14,6 +14,10 @@ record BodyVerdict(WhereReport.Body body) {
         && body.fragments().stream().allMatch(one -> one.damage().isEmpty());
   }
 
+  boolean isLost() {
+    return sound() < body.needed();
+  }
+
   List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(summary()));
     body.fragments()
@@ -51,7 +55,7 @@ record BodyVerdict(WhereReport.Body body) {
   }
 
   private Optional<String> about(Fragment one) {
-    String repair = sound() < body.needed() ? "." : ": repair restores it.";
+    String repair = isLost() ? "." : ": repair restores it.";
     if (one.fault() != null) {
       return Optional.of("does not answer: " + one.fault());
     }

@@ -114,7 +114,9 @@ public final class ObjectSearch {
     return new WhereReport.Form(
         content.etag(),
         content.dataHeaders().get(Attributes.STORAGE_CLASS),
-        coded == null ? null : CodedBody.parse(coded).text());
+        coded == null ? null : CodedBody.parse(coded).text(),
+        content.dataHeaders().containsKey(Attributes.SLO_FLAG)
+            || content.metadata().containsKey(Attributes.DLO_MANIFEST));
   }
 
   private static boolean isListedOtherwise(ObjectFacts.Content content) {

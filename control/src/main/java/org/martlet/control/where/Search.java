@@ -98,6 +98,12 @@ public record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs)
             .map(WhereReport.Form::coded)
             .map(coded -> body(hash, CodedBody.parse(coded)));
     body.map(BodyVerdict::new).ifPresent(verdict::body);
+    Optional<WhereReport.Content> content =
+        Optional.ofNullable(winner)
+            .map(Copy::form)
+            .filter(WhereReport.Form::manifest)
+            .flatMap(any -> new PieceSearch(this).of(path));
+    content.ifPresent(verdict::content);
     if (told == null && winner == null) {
       verdict.policyGuessed(policy.index());
     }
@@ -116,10 +122,16 @@ public record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs)
         copies,
         List.of(),
         rows,
-        body.orElse(null));
+        body.orElse(null),
+        content.orElse(null));
   }
 
-  private WhereReport.Body body(ObjectHash hash, CodedBody coded) {
+  List<Copy> copies(ObjectPath path, int policy) {
+    Places places = places(cluster.objectRing(policy(policy)), cluster.hasher().hash(path));
+    return ObjectSearch.copies(asking, places.all(), path, policy);
+  }
+
+  WhereReport.Body body(ObjectHash hash, CodedBody coded) {
     StoragePolicy policy = policy(coded.policy());
     Places places = places(cluster.bodyRing(policy), hash);
     return new WhereReport.Body(
@@ -193,6 +205,7 @@ public record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs)
         List.of(),
         listings,
         rows,
+        null,
         null);
   }
 

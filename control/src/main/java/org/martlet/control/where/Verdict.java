@@ -3,6 +3,7 @@ package org.martlet.control.where;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.control.operator.Words;
 import org.martlet.control.where.WhereReport.Copy;
 import org.martlet.control.where.WhereReport.Listing;
@@ -41,9 +42,43 @@ final class Verdict {
       lines.addAll(body.lines());
       return;
     }
+    wrongFirst(body.lines());
+  }
+
+  /// What is wrong with the parts or segments comes before all else.
+  void content(WhereReport.Content content) {
+    Kind trouble = content.trouble();
+    if (trouble == null) {
+      lines.add(
+          "Its parts or segments are in place and sound: "
+              + content.verified()
+              + " were verified.");
+    } else {
+      wrongFirst(
+          List.of(
+              switch (trouble) {
+                case DEGRADED ->
+                    "A part or segment lacks a sound replica or fragment, but can be read: repair restores it.";
+                case UNCHECKED ->
+                    "Its parts or segments could not be checked. Bring back devices that are away.";
+                case SEGMENT_MISSING -> "It CANNOT be read: one of its segments does not exist.";
+                case PART_LOST -> "It CANNOT be read: one of its parts is lost.";
+                case SEGMENT_LOST -> "It CANNOT be read: one of its segments is lost.";
+                default -> "It CANNOT be read: its manifest is lost.";
+              }));
+    }
+    if (content.skipped() > 0) {
+      lines.add(
+          "The time was too short to verify "
+              + content.skipped()
+              + " more. martlet fsck BUCKET --bytes verifies all.");
+    }
+  }
+
+  private void wrongFirst(List<String> findings) {
     healthy = false;
     lines.replaceAll(line -> line.replace("; nothing to do.", "."));
-    lines.addAll(0, body.lines());
+    lines.addAll(0, findings);
   }
 
   /// @param copies judged
@@ -105,7 +140,7 @@ final class Verdict {
         .forEach(copy -> lines.add(copy.place().name() + " does not answer: " + copy.fault()));
   }
 
-  private static boolean isRight(Copy copy) {
+  static boolean isRight(Copy copy) {
     return copy.newest() && !Boolean.FALSE.equals(copy.sound());
   }
 

@@ -3,6 +3,7 @@ package org.martlet.control.where;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.fsck.FsckFinding;
 
 /// The result of `martlet where`.
 ///
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param listings of a container or account; empty for an object
 /// @param rows of the object in its container's listings, or of the container in its account's
 /// @param body null unless the object's body is in fragments
+/// @param content null unless the object is made of parts or segments
 public record WhereReport(
     int format,
     String path,
@@ -34,7 +36,8 @@ public record WhereReport(
     List<Copy> copies,
     List<Listing> listings,
     List<Row> rows,
-    @Nullable Body body) {
+    @Nullable Body body,
+    @Nullable Content content) {
   static final int FORMAT = 1;
 
   /// Whether any device has, had or lists something of that name.
@@ -69,8 +72,18 @@ public record WhereReport(
         copies,
         listings,
         rows,
-        body);
+        body,
+        content);
   }
+
+  /// The parts or segments of a large object.
+  ///
+  /// @param size of all of them; null if the manifest cannot be read now
+  /// @param verified how many had their checksums verified
+  /// @param skipped how many more there are, for which the time was too short
+  /// @param trouble as `martlet fsck` calls it; null if there is none
+  public record Content(
+      @Nullable Long size, long verified, long skipped, FsckFinding.@Nullable Kind trouble) {}
 
   /// A device that was asked.
   ///
@@ -119,7 +132,9 @@ public record WhereReport(
   /// @param etag the stored one, which orders the forms of one write
   /// @param storageClass null for `STANDARD`
   /// @param coded the text that describes a body in fragments
-  public record Form(String etag, @Nullable String storageClass, @Nullable String coded) {}
+  /// @param manifest whether the object is made of parts or segments
+  public record Form(
+      String etag, @Nullable String storageClass, @Nullable String coded, boolean manifest) {}
 
   /// A body in fragments.
   ///

@@ -152,6 +152,6 @@ public final class SilentCluster implements ClusterFacts {
     }
     return new WhereReport(
         1, path, "object", 0, "", "object", 1, 0, false, true, List.of(), List.of(), List.of(),
-        List.of(), null);
+        List.of(), null, null);
   }
 }

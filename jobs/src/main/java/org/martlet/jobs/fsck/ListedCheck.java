@@ -3,7 +3,9 @@ package org.martlet.jobs.fsck;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.martlet.clusterclient.scan.PolicyRecords;
@@ -17,6 +19,7 @@ import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
 
 /// Checks that listings have the rows of records, and adds those that they lack.
 record ListedCheck(Turn turn, PolicyRecords records) {
@@ -25,23 +28,38 @@ record ListedCheck(Turn turn, PolicyRecords records) {
     Map<RowUpdate, RowVerdict> first =
         verdicts.about(heads.stream().map(RecordHead::update).toList());
     List<RecordHead> suspects =
-        delivered(
+        unchanged(
             heads.stream().filter(head -> first.get(head.update()) != RowVerdict.LISTED).toList());
+    // A row that is due may be on its way, or may be refused for ever. Only sending it tells which.
+    List<RecordHead> due =
+        suspects.stream()
+            .filter(head -> head.due() && first.get(head.update()) == RowVerdict.UNLISTED)
+            .toList();
+    FewAtOnce.each(
+        due, Turn.AT_ONCE, head -> turn.cluster().rows().store(head.update(), Turn.TRANSACTION));
     Map<RowUpdate, RowVerdict> second =
         verdicts.about(suspects.stream().map(RecordHead::update).toList());
     ListMultimap<ObjectPath, RecordHead> lacking = ArrayListMultimap.create();
+    List<RecordHead> reappeared = new ArrayList<>();
     for (RecordHead head : suspects) {
       RowVerdict verdict = second.getOrDefault(head.update(), RowVerdict.LISTED);
       if (verdict == RowVerdict.NO_CONTAINER
           && turn.service().names().wasDeleted(UploadNames.bucketOf(head.path()))) {
         verdict = RowVerdict.DELETED_CONTAINER;
       }
-      if (verdict == RowVerdict.UNLISTED || (verdict == RowVerdict.NO_CONTAINER && isLive(head))) {
+      if (verdict == RowVerdict.DELETED_LATER) {
+        reappeared.add(head);
+      } else if (verdict == RowVerdict.UNLISTED && due.contains(head)) {
+        turn.tally().add(isLive(head) ? Kind.UNLISTED : Kind.STALE_ROW, head);
+      } else if (verdict == RowVerdict.UNLISTED
+          || (verdict == RowVerdict.NO_CONTAINER && isLive(head))) {
         lacking.put(head.listing(), head);
       } else if (verdict == RowVerdict.DELETED_CONTAINER && isLive(head)) {
         turn.tally().add(Kind.BUCKET_DELETED, head);
       }
     }
+    // A client may have deleted them just now. No repair deletes data, or hides that it is back.
+    unchanged(reappeared).forEach(head -> turn.tally().add(Kind.REAPPEARED, head));
     for (ObjectPath container : lacking.keySet()) {
       List<RecordHead> some = lacking.get(container);
       if (turn.order().repair()) {
@@ -57,8 +75,8 @@ record ListedCheck(Turn turn, PolicyRecords records) {
     return !head.row().deleted() || head.row().version().marker();
   }
 
-  /// Those that are unchanged, and whose rows no device has yet to send.
-  private List<RecordHead> delivered(List<RecordHead> heads)
+  /// The heads that all holders still have. Each is due if any holder has yet to send its row.
+  private List<RecordHead> unchanged(List<RecordHead> heads)
       throws InterruptedException, ReplicaFault {
     ListMultimap<RecordName, RecordHead> now =
         Multimaps.index(
@@ -68,9 +86,10 @@ record ListedCheck(Turn turn, PolicyRecords records) {
     return heads.stream()
         .filter(
             head ->
-                now.containsKey(head.record())
-                    && now.get(head.record()).stream()
-                        .allMatch(other -> !other.due() && other.row().equals(head.row())))
+                now.get(head.record()).stream().allMatch(other -> other.row().equals(head.row())))
+        .flatMap(
+            head ->
+                now.get(head.record()).stream().max(Comparator.comparing(RecordHead::due)).stream())
         .toList();
   }
 

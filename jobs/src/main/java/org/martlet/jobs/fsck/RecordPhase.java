@@ -8,13 +8,14 @@ import java.util.Optional;
 import org.martlet.clusterclient.scan.PolicyRecords;
 import org.martlet.clusterclient.scan.RecordReplicas;
 import org.martlet.clusterclient.scan.RecordWalk;
-import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.storageservice.content.ReadabilityCheck;
+import org.martlet.storageservice.content.ReadabilityCheck.ByteVerifier;
 
 /// Checks that each stored version is listed, and has its parts and fragments.
 record RecordPhase(Turn turn) {
@@ -65,16 +66,14 @@ record RecordPhase(Turn turn) {
       }
     }
     // Parts are checked with their manifests, under the names that users know.
-    Map<RecordHead, Kind> troubles =
-        new ContentCheck(turn)
-            .of(
-                heads.stream()
-                    .filter(
-                        head ->
-                            !head.row().deleted() && UploadNames.ownerOf(head.account()).isEmpty())
-                    .toList(),
-                stored);
-    ContentCheck.unchanged(records, troubles).forEach((head, kind) -> turn.tally().add(kind, head));
+    List<RecordHead> live =
+        heads.stream()
+            .filter(head -> !head.row().deleted() && UploadNames.ownerOf(head.account()).isEmpty())
+            .toList();
+    ByteVerifier bytes = turn.order().bytes() ? new StoredBytesCheck(turn) : ByteVerifier.NONE;
+    new ReadabilityCheck(turn.devices(), turn.caller(), bytes, Long.MAX_VALUE)
+        .of(records, live, stored)
+        .forEach((head, kind) -> turn.tally().add(kind, head));
     return heads.size();
   }
 }

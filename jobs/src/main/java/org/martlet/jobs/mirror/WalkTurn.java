@@ -108,14 +108,16 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
   private void begin() throws InterruptedException {
     if (sends()) {
       store.clock().sleep(beat);
-      store
-          .refusals()
-          .remove(
-              tools.mirror(),
-              mended(store.refusals().of(tools.mirror()).listed()),
-              plan.since().equals(Timestamp.ZERO));
+      retryRefusals(plan.since().equals(Timestamp.ZERO));
     }
     progress = progress.in(Phase.LISTING);
+  }
+
+  /// @param findsAll whether a deep walk follows
+  private void retryRefusals(boolean findsAll) throws InterruptedException {
+    store
+        .refusals()
+        .remove(tools.mirror(), mended(store.refusals().of(tools.mirror()).listed()), findsAll);
   }
 
   /// A refused removal whose tombstone is gone can never be sent. It stays listed until a resync.
@@ -250,6 +252,10 @@ final class WalkTurn implements Run.Work<MirrorWalk> {
     }
     if (!progress.findings().isEmpty()) {
       throw failed(progress.findings());
+    }
+    if (tools.mirror().round() > 0 && plan.since().equals(Timestamp.ZERO)) {
+      // The resync may have come to a lost segment only after it had refused its manifest.
+      retryRefusals(false);
     }
     ContainerInfo bucket = tools.sides().settings(tools.bucket());
     Mirror present =

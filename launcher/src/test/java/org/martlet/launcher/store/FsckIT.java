@@ -231,6 +231,27 @@ class FsckIT {
   }
 
   @Test
+  void aDeletedVersionThatIsBackIsNamedAndKept() throws IOException {
+    open("disks=1x1");
+    String version =
+        "/history/a?versionId="
+            + site.must(Call.s3("PUT", "/history/a").document("a")).versionId().orElseThrow();
+    forget(
+        "(volumes|index|summaries)/.*",
+        Call.s3("DELETE", "/files/sound"),
+        Call.s3("DELETE", version));
+
+    assertThat(findings("--repair"))
+        .containsExactlyInAnyOrder("reappeared files/sound", "reappeared history/a");
+    assertThat(site.fsck().code()).isOne();
+    assertThat(site.must(Call.s3("GET", "/files/sound")).text()).isEqualTo("sound");
+
+    site.must(Call.s3("DELETE", "/files/sound"));
+    site.must(Call.s3("DELETE", version));
+    assertThat(findings()).isEmpty();
+  }
+
+  @Test
   void oldDataStaysInQuarantineUntilACheckMissesNothing() throws IOException {
     open("disks=1x1");
     forget("(volumes|index|summaries)/.*", Call.s3("PUT", "/files/new").document("new"));

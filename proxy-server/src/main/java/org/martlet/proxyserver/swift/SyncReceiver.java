@@ -19,7 +19,9 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
 import org.martlet.remote.sync.SyncedContainer;
 import org.martlet.storageservice.container.Caller;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.large.ManifestEntry;
+import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
 import org.martlet.storageservice.object.Reading;
@@ -78,9 +80,19 @@ public record SyncReceiver(SyncedWrites writes, StoredManifests manifests, Const
     }
   }
 
+  /// A lost object counts as missing, so that the sender's verification names it, and its resync
+  /// sends it again.
   private Response head(RequestContext request) throws InterruptedException {
-    return ObjectController.forClient(
-        request, writes.objects().read(new SwiftCaller(request), request.path(), STORED));
+    Caller caller = new SwiftCaller(request);
+    try {
+      Found found = writes.objects().read(caller, request.path(), STORED);
+      found.discard();
+      return writes.isLost(caller, request.path())
+          ? ErrorResponses.of(404)
+          : ObjectController.forClient(request, found);
+    } catch (LostFailure lost) {
+      return ErrorResponses.of(404);
+    }
   }
 
   private Response put(RequestContext request, Timestamp at) throws InterruptedException {

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.copy;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.Headers;
@@ -22,6 +23,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ForeignWrites;
@@ -58,12 +60,25 @@ record ClusterName(Copies cluster, Caller caller, ObjectPath path, BucketImport 
 
   @Override
   public Held current() throws InterruptedException {
-    return held(cluster.writes().look(caller, path, Optional.empty()));
+    try {
+      return held(cluster.writes().look(caller, path, Optional.empty()));
+    } catch (LostFailure lost) {
+      ObjectHead head = cluster.writes().lookEvenIfLost(caller, path);
+      return new Held(Held.Kind.BODY, head.data(), false, "", head.madeCurrent());
+    }
   }
 
   @Override
   public Held look(VersionId version) throws InterruptedException {
     return held(ForeignWrites.unlessLost(() -> record(version)));
+  }
+
+  /// The parts, or the erasure-coded body, that a copy has lost: see [ContentRepair#lostPieces].
+  List<Integer> lostPieces(VersionId version) throws InterruptedException {
+    ObjectHead head = record(version);
+    return cluster.repair().ownsBytes(head)
+        ? cluster.repair().lostPieces(caller, path, head)
+        : List.of();
   }
 
   /// As it is stored, perhaps sealed.

@@ -10,6 +10,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.content.ContentRepair;
 import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.Objects;
@@ -18,12 +19,12 @@ import org.martlet.storageservice.policy.Action;
 /// What copies from other stores need of this cluster.
 ///
 /// @param objects with all layers
-/// @param unmetered below quotas, for the parts of a manifest that counts them already
+
 public record Copies(
     Containers containers,
     ForeignWrites writes,
     Objects objects,
-    Objects unmetered,
+    ContentRepair repair,
     Uploads uploads,
     Pins pins,
     InstantSource clock) {

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.copy;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,6 @@ import org.martlet.storageservice.object.ForeignWrites.Slot;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
-import org.martlet.storageservice.seal.Encryption;
 
 /// Brings the bytes of a copy that is here without them. Its id, date and locks stay, and so does
 /// all that clients have set on it.
@@ -41,6 +41,9 @@ record CopyRepair(ClusterName local, Placed placed) {
     Headers here = local.attributes(placed.id());
     if (Attributes.isMadeOfParts(here)) {
       return isThorough || !here.contains(Attributes.UPLOAD_LEDGER) ? refill() : Copied.NOTHING;
+    }
+    if (isThorough && !local.lostPieces(placed.id()).isEmpty()) {
+      return rewrite();
     }
     if (!placed.id().isNull() || !isEmpty(here) || !hasJoinedContent(describe())) {
       return Copied.NOTHING;
@@ -65,7 +68,9 @@ record CopyRepair(ClusterName local, Placed placed) {
 
   /// Stores missing parts under their old names. The manifest has the MD5 of each, and stays.
   private Copied refill() throws SourceFault, InterruptedException {
-    List<StoredSegments.Named> lacking = StoredSegments.of(local, placed).lacking();
+    StoredSegments parts = StoredSegments.of(local, placed);
+    Set<StoredSegments.Named> lacking = new LinkedHashSet<>(parts.lacking());
+    local.lostPieces(placed.id()).forEach(number -> lacking.add(parts.all().get(number - 1)));
     if (lacking.isEmpty()) {
       return Copied.NOTHING;
     }
@@ -78,7 +83,7 @@ record CopyRepair(ClusterName local, Placed placed) {
       throw new Failure(Failure.Kind.INVALID, CHANGED_SINCE);
     }
     try {
-      Transfers.each(lacking, part -> store(part, version, whole));
+      Transfers.each(List.copyOf(lacking), part -> store(part, version, whole));
     } catch (Failure failure) {
       throw Transfers.inTermsOfSource(failure);
     }
@@ -88,18 +93,28 @@ record CopyRepair(ClusterName local, Placed placed) {
 
   private void store(StoredSegments.Named part, SourceVersion version, Found whole)
       throws SourceFault, InterruptedException {
-    Headers attributes = Headers.of("Content-Type", part.entry().contentType());
-    Optional.ofNullable(whole.attributes().get(Attributes.STORAGE_CLASS))
-        .ifPresent(name -> attributes.set(Attributes.STORAGE_CLASS, name));
-    NewObject object =
-        new NewObject(attributes, Optional.of(part.entry().hash()), false)
-            .encrypted(whole.isEncrypted() ? whole.encryption() : Encryption.BY_DEFAULT)
-            .inScopeOf(local.path());
     try (Download download = Transfers.open(local.source(), version, part.range())) {
       local
           .cluster()
-          .unmetered()
-          .write(new Importer(local.caller()), part.path(), object, download.body());
+          .repair()
+          .storePart(new Importer(local.caller()), whole, part.entry(), download.body());
+    }
+  }
+
+  /// Stores a body whose fragments are lost.
+  private Copied rewrite() throws SourceFault, InterruptedException {
+    if (!placed.isPresent()) {
+      throw new Failure(Failure.Kind.INVALID, CHANGED_SINCE);
+    }
+    try (Download download =
+        local.source().open(placed.version().in(local.of().bucket()), Optional.empty())) {
+      local
+          .cluster()
+          .writes()
+          .rewrite(local.caller(), local.path(), local.record(placed.id()), download.body());
+      return Copied.one(download.version().size(), Set.of()).with(ContentCounts.REPAIRED);
+    } catch (Failure failure) {
+      throw Transfers.inTermsOfSource(failure);
     }
   }
 

@@ -25,6 +25,12 @@ record VersionCheck(ClusterName local, Placed placed, Depth depth) {
     Headers here = held.isCopy() ? local.attributes(placed.id()) : new Headers();
     Comparison parts =
         depth == Depth.Fixed.RECORD ? Comparison.EQUAL : ContentCheck.ofParts(local, placed, here);
+    if (parts.kind() == Kind.EQUAL
+        && depth != Depth.Fixed.RECORD
+        && !here.isEmpty()
+        && !local.lostPieces(placed.id()).isEmpty()) {
+      return new Comparison(Kind.MISSING, "It has lost its fragments here. Copy it again.");
+    }
     return parts.kind() == Kind.EQUAL ? parts.then(() -> withSource(here)) : parts;
   }
 

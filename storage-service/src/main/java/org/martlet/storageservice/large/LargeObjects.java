@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -24,12 +25,14 @@ import org.martlet.common.http.RangeSelection;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.ImportFailure;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.container.LostFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.object.Found;
@@ -57,13 +60,26 @@ public final class LargeObjects {
   private final ObjectAccess access;
   private final References references;
   private final ObjectVersions.Removal versions;
+  private final LossFinder losses;
 
   /// For the names of segments that are being deleted.
   private final SharedMemory deletions;
 
+  /// Finds the versions that have lost fragments, parts or segments, which a HEAD does not show.
+  @FunctionalInterface
+  public interface LossFinder {
+    Set<ObjectPath> among(Caller caller, Map<ObjectPath, VersionId> versions)
+        throws InterruptedException;
+  }
+
   /// @param objects shows large objects with their joined content
   public LargeObjects(
-      Objects objects, ObjectAccess access, ObjectVersions.Removal versions, SharedMemory heap) {
+      Objects objects,
+      ObjectAccess access,
+      ObjectVersions.Removal versions,
+      LossFinder losses,
+      SharedMemory heap) {
+    this.losses = losses;
     this.deletions = heap.pool(64 << 20);
     this.objects = objects;
     this.access = access;
@@ -112,6 +128,7 @@ public final class LargeObjects {
         named.entrySet(),
         AT_ONCE,
         entry -> looked.put(entry.getKey(), look(onward, entry.getKey(), entry.getValue())));
+    refuseLost(caller, looked);
     List<ManifestEntry> entries = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < wanted.size(); i++) {
@@ -133,6 +150,22 @@ public final class LargeObjects {
     return new Checked(Manifest.of(entries), List.copyOf(problems), storage);
   }
 
+  private void refuseLost(Caller caller, Map<ObjectPath, Looked> looked)
+      throws InterruptedException {
+    Map<ObjectPath, VersionId> versions = new HashMap<>();
+    for (Looked one : looked.values()) {
+      if (one instanceof Looked.There there) {
+        versions.put(there.stored(), there.version());
+      }
+    }
+    Set<ObjectPath> lost = losses.among(caller, versions);
+    looked.replaceAll(
+        (name, one) ->
+            one instanceof Looked.There there && lost.contains(there.stored())
+                ? new Looked.NotRead(LostFailure.ofPart())
+                : one);
+  }
+
   private static ObjectPath pathOf(ObjectPath large, WantedPiece.Segment segment) {
     return ObjectPath.object(large.account(), segment.container(), segment.object());
   }
@@ -145,9 +178,17 @@ public final class LargeObjects {
 
   /// The facts about an object that will be a segment.
   private sealed interface Looked {
+    /// @param stored its path, or that of a symlink's target
     /// @param hash its ETag, without quotes
     record There(
-        long size, String hash, String type, long modified, boolean isLarge, ContentStorage storage)
+        ObjectPath stored,
+        VersionId version,
+        long size,
+        String hash,
+        String type,
+        long modified,
+        boolean isLarge,
+        ContentStorage storage)
         implements Looked {
       boolean is(WantedPiece.Segment wanted) {
         return wanted.size().orElse(size) == size && wanted.etag().orElse(hash).equals(hash);
@@ -177,6 +218,8 @@ public final class LargeObjects {
         references.mustBeReadable(caller, found.path());
       }
       return new Looked.There(
+          found.path(),
+          found.head().version(),
           ContainerInfo.number(attributes, "Content-Length"),
           Conditions.unquoted(attributes.getOr("ETag", "")),
           type(attributes.getOr("Content-Type", "")),

@@ -40,7 +40,8 @@ import org.martlet.storageservice.policy.Action;
 public final class ForeignWrites {
   private final ObjectAccess access;
   private final Intake intake;
-  private final BodyStore store;
+  private final EncryptingStore store;
+  private final CodingStore coded;
   private final ObjectWriter writer;
   private final RacingWrites racing;
   private final VersionLocks locks;
@@ -48,13 +49,15 @@ public final class ForeignWrites {
   public ForeignWrites(
       ObjectAccess access,
       Intake intake,
-      BodyStore store,
+      EncryptingStore store,
+      CodingStore coded,
       ObjectWriter writer,
       RacingWrites racing,
       VersionLocks locks) {
     this.access = access;
     this.intake = intake;
     this.store = store;
+    this.coded = coded;
     this.writer = writer;
     this.racing = racing;
     this.locks = locks;
@@ -80,6 +83,12 @@ public final class ForeignWrites {
   public ObjectHead lookSettled(Caller caller, ObjectPath path, Optional<VersionId> version)
       throws InterruptedException {
     return head(writer.readSettled(forReading(caller, path), version));
+  }
+
+  /// What a majority has of the current version, also if that is a loss record with only a clock.
+  public ObjectHead lookEvenIfLost(Caller caller, ObjectPath path) throws InterruptedException {
+    BackendAnswer answer = writer.readSettled(forReading(caller, path), Optional.empty());
+    return answer.isLost() ? answer.head() : head(answer);
   }
 
   /// A head for a caller who can store the version again: a lost one counts as missing.
@@ -135,6 +144,28 @@ public final class ForeignWrites {
                 });
     try (ClientContent content = intake.open(body)) {
       return racing.put(target(caller, slot, container), container, copy, content);
+    }
+  }
+
+  /// Stores the bytes of a version again, as its next form. They must have its MD5. It checks no
+  /// right.
+  public void rewrite(Caller caller, ObjectPath path, ObjectHead seen, Body body)
+      throws InterruptedException {
+    try (ClientContent content = intake.open(body)) {
+      Found stored = read(caller, path, Reading.head().withVersion(seen.version()));
+      stored.discard();
+      ObjectHead head = stored.head();
+      NewObject same =
+          new NewObject(StoredVersion.attributes(head), Optional.of(head.etag()), false)
+              .encrypted(stored.encryption());
+      var target =
+          new ObjectTarget(
+              path,
+              forReading(caller, path).policy(),
+              caller.transactionId(),
+              true,
+              Versioning.NEVER);
+      store.over(coded.rewriting(head).fallingBack()).put(target, same, content);
     }
   }
 

@@ -24,6 +24,7 @@ import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.KeyFailure;
+import org.martlet.storageservice.content.ContentRepair;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.large.ManifestEntry;
@@ -50,7 +51,8 @@ import org.martlet.storageservice.seal.Encryption;
 /// - Threads: any; blocks.
 ///
 /// @param objects the uppermost layer
-public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess access) {
+public record SyncedWrites(
+    Objects objects, ForeignWrites records, ContentRepair repair, ObjectAccess access) {
 
   private static final Duration AHEAD = Duration.ofMinutes(5);
 
@@ -68,9 +70,14 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, path);
     mustAdmit(caller, container, at);
-    ObjectHead held = look(caller, path);
-    boolean isOutranked = held.stored().ticks() >= at.ticks();
-    if (isOutranked && !isOfEarlierContainer(held, container)) {
+    ObjectHead held = records.lookEvenIfLost(caller, path);
+    // A body replaces the same write, or an earlier one, whose bytes are lost here.
+    boolean mends =
+        held.stored().ticks() >= at.ticks()
+            && held.data().ticks() <= at.ticks()
+            && isLost(caller, path, held);
+    boolean isOutranked = !mends && held.stored().ticks() >= at.ticks();
+    if (isOutranked && (held.isLost() || !isOfEarlierContainer(held, container))) {
       return Optional.empty();
     }
     Timestamp clock = isOutranked ? Timestamp.ofTicks(held.stored().ticks() + 1) : at;
@@ -78,8 +85,10 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
         new Replica(clock.ticks(), isOutranked ? REVIVED : "sync", Timestamp.of(caller.at()));
     NewObject marked =
         object.with(object.attributes().copy().set(Attributes.REPLICA, mark.text()), object.etag());
+    Dated dated = Dated.of(caller, clock, OF_BODY);
     try {
-      return Optional.of(objects.write(Dated.of(caller, clock, OF_BODY), path, marked, body));
+      return Optional.of(
+          objects.write(mends ? dated.above(held.data()) : dated, path, marked, body));
     } catch (KeyFailure locked) {
       // Unlike an outage, this must not hold up the sender's other objects.
       boolean lasts =
@@ -90,6 +99,17 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
               Failure.Kind.INVALID, requireNonNullElse(locked.text(), "The version is locked."))
           : locked;
     }
+  }
+
+  /// Whether the name has lost its record, its parts or its fragments. A sender must send it again.
+  public boolean isLost(Caller caller, ObjectPath path) throws InterruptedException {
+    return isLost(caller, path, records.lookEvenIfLost(caller, path));
+  }
+
+  private boolean isLost(Caller caller, ObjectPath path, ObjectHead held)
+      throws InterruptedException {
+    return held.isLost()
+        || (repair.ownsBytes(held) && repair.damage(caller, path, held).isPresent());
   }
 
   private ObjectHead look(Caller caller, ObjectPath path) throws InterruptedException {
@@ -173,9 +193,9 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
   /// @throws Failure `MISSING` if there was no object; the tombstone is stored
   public boolean delete(Caller caller, ObjectPath path, Timestamp at) throws InterruptedException {
     mustAdmit(caller, access.deletable(caller, path), at);
-    ObjectHead held = records.lookSettled(caller, path, Optional.empty());
+    ObjectHead held = records.lookEvenIfLost(caller, path);
     boolean isNews =
-        held.isLive()
+        (held.isLive() || held.isLost())
             ? at.ticks() >= held.data().ticks()
                 && !isStaleExpiry(access.containerOf(path), held, at)
             : at.ticks() > held.stored().ticks();
@@ -226,6 +246,13 @@ public record SyncedWrites(Objects objects, ForeignWrites records, ObjectAccess 
           caller,
           Optional.of(
               ForeignClock.of(at.ticks(), place, caller.transactionId().hashCode(), false)));
+    }
+
+    /// This caller with a clock that also beats another copy of the same tick.
+    Dated above(Timestamp other) {
+      return ForeignClock.is(other)
+          ? new Dated(caller, givenClock.map(own -> ForeignClock.above(own, other)))
+          : this;
     }
 
     @Override

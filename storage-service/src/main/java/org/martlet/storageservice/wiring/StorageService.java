@@ -228,7 +228,7 @@ public record StorageService(
             containers,
             layers.foreign(),
             layers.objects(),
-            layers.stored(),
+            layers.repair(),
             uploads,
             Pins.in(own.in(Pins.ACCOUNT, Pins.CONTAINER), containers),
             own.clock());

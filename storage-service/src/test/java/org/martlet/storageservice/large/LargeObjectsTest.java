@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ class LargeObjectsTest {
           new StaticLargeObjects(memory, new SharedMemory(1 << 30), (id, body) -> body),
           access,
           (caller, path, version) -> removed.add(path + " " + version),
+          (caller, segments) -> Set.of(),
           new SharedMemory(1 << 30));
   private final Caller caller = new Anybody();
 

@@ -26,6 +26,7 @@ import org.martlet.objectserver.server.device.CommitGate;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.state.Etag;
+import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
@@ -119,10 +120,14 @@ final class PutReception implements BodyReception.Receiver {
       // Without trailers, the commit checks it: the refusal depends on the body.
       objection = null;
     } else {
-      Optional<IndexedObject> indexed = device.store().lookup(request.call().key());
-      boolean outdated =
-          indexed.isPresent() && !request.timestamp().isAfter(indexed.get().clocks().data());
-      objection = outdated ? Answers.conflict(indexed.get().clocks().data()) : null;
+      objection =
+          device
+              .store()
+              .lookup(request.call().key())
+              .map(IndexedObject::clocks)
+              .filter(this::supersedes)
+              .map(stored -> Answers.conflict(stored.data()))
+              .orElse(null);
     }
     if (request.transfer().hasTrailers()) {
       TentativeChanges.checkBeforeBody(request.call());
@@ -130,6 +135,12 @@ final class PutReception implements BodyReception.Receiver {
     if (objection != null) {
       throw objection;
     }
+  }
+
+  /// Whether the stored state makes this body needless. A loss record lacks the body of its clock.
+  private boolean supersedes(ObjectClocks stored) {
+    int order = stored.data().compareTo(request.timestamp());
+    return order > 0 || (order == 0 && stored.loss().isEmpty());
   }
 
   @Override

@@ -74,7 +74,8 @@ record RecordLookups(DeviceStore store, int policy) {
         String.valueOf(record.path().container()),
         ListingRows.row(record),
         isDue,
-        attributes.get(Attributes.SLO_FLAG) != null,
+        attributes.get(Attributes.SLO_FLAG) != null
+            || record.state().metadata().headers().get(Attributes.DLO_MANIFEST) != null,
         Optional.ofNullable(attributes.get(Attributes.CODED)));
   }
 }

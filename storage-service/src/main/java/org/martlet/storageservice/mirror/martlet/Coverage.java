@@ -145,6 +145,8 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
         switch (receipt.kind()) {
           case REFUSED -> hasArrived() ? SentNote.Result.PARTLY : SentNote.Result.FAILED;
           case PARTLY -> SentNote.Result.PARTLY;
+          // A loss that a comparison has noted lasts until the body is sent again.
+          case ABSENT -> note().map(SentNote::result).orElse(SentNote.Result.SENT);
           default -> SentNote.Result.SENT;
         };
     return Optional.of(note(result))

@@ -184,6 +184,9 @@ final class Delivery {
         offer = offer.with(offer.state().with(offer.content().undated()));
       }
       receipt = head.isLive() ? body(offer, coverage.isUntried()) : bodiless(subject, offer);
+      if (receipt.kind() == Receipt.Kind.NEEDS_PIECES && head.isLive()) {
+        receipt = new SentRepairs(records, channel, offer).send(receipt);
+      }
       if (receipt.kind() == Receipt.Kind.AHEAD && offer.terms().revives() && isLacking(offer)) {
         receipt =
             new Receipt(
@@ -201,7 +204,7 @@ final class Delivery {
           case SAME, AHEAD, ABSENT -> Sent.NOTHING;
           case CHANGED -> Sent.changed(bytes);
           case PARTLY, REFUSED -> Sent.refused(receipt.text());
-          case NEEDS_BODY, HIDES, LATER -> throw nonsense();
+          case NEEDS_BODY, NEEDS_PIECES, HIDES, LATER -> throw nonsense();
         };
     // Before the note, so that another attempt does it again.
     Optional<Identity> shown = receipt.shown().flatMap(Shown::current);

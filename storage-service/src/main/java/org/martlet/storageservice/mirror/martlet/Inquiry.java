@@ -45,7 +45,7 @@ record Inquiry(Sighting here, Channel channel) {
           receipt.text().isEmpty() ? Compared.EQUAL : new Compared(Kind.LEFT_OUT, receipt.text());
       case AHEAD -> new Compared(Kind.CHANGED_THERE, receipt.text());
       case NEEDS_BODY -> new Compared(Kind.MISSING, "");
-      case ABSENT -> lost(subject, own.head(), coverage);
+      case ABSENT -> lost(subject, own.head(), coverage, receipt.text());
       case CHANGED, PARTLY, REFUSED -> {
         if (receipt.kind() == Receipt.Kind.CHANGED && coverage.withholdsChanges()) {
           yield new Compared(
@@ -53,18 +53,20 @@ record Inquiry(Sighting here, Channel channel) {
         }
         yield different(receipt);
       }
-      case HIDES, LATER -> throw Delivery.nonsense();
+      case NEEDS_PIECES, HIDES, LATER -> throw Delivery.nonsense();
     };
   }
 
   /// From now on its status is `FAILED`, so lifecycle rules keep the only copy.
-  private Compared lost(Subject subject, ObjectHead head, Coverage coverage)
+  private Compared lost(Subject subject, ObjectHead head, Coverage coverage, String reason)
       throws InterruptedException {
     Optional<SentNote> note = coverage.noteOfLoss();
     if (note.isPresent()) {
       here.records().note(subject.mirror(), head, note.get());
     }
-    return new Compared(Kind.MISSING, "The destination has had it. Only a resync sends it again.");
+    return new Compared(
+        Kind.MISSING,
+        reason.isEmpty() ? "The destination has had it. Only a resync sends it again." : reason);
   }
 
   private static Compared different(Receipt receipt) {

@@ -30,7 +30,8 @@ record Message(String mirror, String account, String bucket, Ask ask) {
     @JsonSubTypes.Type(value = Begin.class, name = "begin"),
     @JsonSubTypes.Type(value = PutPart.class, name = "put_part"),
     @JsonSubTypes.Type(value = Complete.class, name = "complete"),
-    @JsonSubTypes.Type(value = Abort.class, name = "abort")
+    @JsonSubTypes.Type(value = Abort.class, name = "abort"),
+    @JsonSubTypes.Type(value = Repair.class, name = "repair")
   })
   sealed interface Ask {}
 
@@ -71,4 +72,7 @@ record Message(String mirror, String account, String bucket, Ask ask) {
   }
 
   record Abort(Upload upload) implements Ask {}
+
+  /// Brings the bytes of a piece that the destination has lost: see [Receipt.Kind#NEEDS_PIECES].
+  record Repair(Offer offer, int piece) implements Ask {}
 }

@@ -26,9 +26,12 @@ record Receipt(
     CHANGED,
     /// It has a later state, or keeps a stronger lock.
     AHEAD,
-    /// It has no such record, and none is created.
+    /// It has no such record, and none is created. For a comparison, a text names lost content.
     ABSENT,
     NEEDS_BODY,
+    /// It has the state, but has lost bytes. The text has the numbers of the first such parts, with
+    /// blanks between them, or 0 for a body without parts.
+    NEEDS_PIECES,
     /// The delete marker stays for now: it hides the version with this id.
     HIDES,
     /// It has the body, and refuses some of the state.

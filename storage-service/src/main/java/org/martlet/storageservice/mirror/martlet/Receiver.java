@@ -174,6 +174,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
           yield Receipt.CHANGED;
         }
         case Message.Complete complete -> complete(complete);
+        case Message.Repair repair -> repair(repair);
         case Message.Abort abort -> {
           parts(abort.upload()).abort(abort.upload().id());
           yield Receipt.CHANGED;
@@ -234,14 +235,33 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
       Appraisal appraisal = appraisal(apply.offer());
       Reception.Payload payload =
           guard -> writes.put(appraisal.offer(), admission, body.take(), guard);
-      return new Reception(appraisal, writes)
-          .apply(apply.withBody() ? Optional.of(payload) : Optional.empty());
+      Receipt receipt =
+          new Reception(appraisal, writes)
+              .apply(apply.withBody() ? Optional.of(payload) : Optional.empty());
+      return replica(appraisal).afterApplying(receipt);
+    }
+
+    private Receipt repair(Message.Repair repair) throws InterruptedException {
+      own();
+      replica(appraisal(repair.offer())).store(repair.piece(), body.take());
+      return Receipt.CHANGED;
+    }
+
+    private ReplicaContent replica(Appraisal appraisal) {
+      return new ReplicaContent(
+          receiver.store.layers().repair(),
+          caller,
+          admission.path(appraisal.offer().name()),
+          appraisal);
     }
 
     /// It needs no inflow, so a broken mirror can be compared.
     private Receipt compare(Message.Compare compare) throws InterruptedException {
       Appraisal appraisal = appraisal(compare.offer());
       Receipt receipt = appraisal.compare(compare.current());
+      if (!compare.current()) {
+        receipt = replica(appraisal).afterComparing(receipt);
+      }
       boolean losesGrants =
           compare
               .offer()

@@ -116,6 +116,10 @@ final class Reception {
           }
         });
     keepHidden();
+    if (version().isNull() && offer.terms().revives() && !look(version()).isKnown()) {
+      return new Receipt(
+          Receipt.Kind.REFUSED, "The destination has lost a later version null. Delete it there.");
+    }
     // A PUT gives all its values the clock of the body.
     VersionContent content = offer.content();
     if (Stream.of(

@@ -1,4 +1,4 @@
-package org.martlet.jobs.fsck;
+package org.martlet.storageservice.content;
 
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.martlet.clusterclient.backend.FragmentDevices;
+import org.martlet.clusterclient.scan.Devices;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
 import org.martlet.common.fragment.DeviceFragments;
@@ -31,8 +32,10 @@ import org.martlet.common.replication.HashRange;
 import org.martlet.common.ring.RingDevice;
 
 /// Counts the fragments of coded bodies, by the devices' indexes.
-record FragmentCheck(Turn turn) {
-  record Located(RingDevice device, FragmentName name) {}
+public record FragmentLocator(Devices devices) {
+  private static final String TRANSACTION = "txservice-fragments";
+
+  public record Located(RingDevice device, FragmentName name) {}
 
   private static CodedBody body(RecordHead head) {
     return CodedBody.parse(head.coded().orElseThrow());
@@ -42,7 +45,8 @@ record FragmentCheck(Turn turn) {
     return new BodyName(head.record().hash(), body(head).id());
   }
 
-  Map<RecordHead, Kind> of(Collection<RecordHead> heads) throws InterruptedException, ReplicaFault {
+  Map<RecordHead, Kind> troubles(Collection<RecordHead> heads)
+      throws InterruptedException, ReplicaFault {
     Map<RecordHead, Kind> troubles = new HashMap<>();
     ListMultimap<Integer, RecordHead> coded =
         Multimaps.index(
@@ -72,24 +76,25 @@ record FragmentCheck(Turn turn) {
   }
 
   /// @param beyond whether to ask the handoffs, too
-  ListMultimap<BodyName, Located> locate(int policy, List<RecordHead> heads, boolean beyond)
+  public ListMultimap<BodyName, Located> locate(int policy, List<RecordHead> heads, boolean beyond)
       throws InterruptedException, ReplicaFault {
     SetMultimap<RingDevice, ObjectHash> asked = MultimapBuilder.hashKeys().treeSetValues().build();
     for (RecordHead head : heads) {
-      FragmentDevices devices =
-          turn.cluster()
-              .fragments(head.path(), policy, Turn.TRANSACTION)
+      FragmentDevices places =
+          devices
+              .cluster()
+              .fragments(head.path(), policy, TRANSACTION)
               .orElseThrow(
                   () ->
                       new ReplicaFault(
                           ReplicaFault.Kind.UNAVAILABLE,
                           "this server has no ring for the storage policy " + policy));
-      (beyond ? devices.all() : devices.primaries())
-          .forEach(node -> asked.put(node.device(), devices.hash()));
+      (beyond ? places.all() : places.primaries())
+          .forEach(node -> asked.put(node.device(), places.hash()));
     }
-    Set<BodyName> wanted = heads.stream().map(FragmentCheck::name).collect(Collectors.toSet());
+    Set<BodyName> wanted = heads.stream().map(FragmentLocator::name).collect(Collectors.toSet());
     ListMultimap<BodyName, Located> found = ArrayListMultimap.create();
-    turn.devices()
+    devices
         .ask(
             asked.keySet(),
             (device, calls) ->
