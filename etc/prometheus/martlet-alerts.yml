@@ -118,7 +118,7 @@ groups:
           severity: critical
         annotations:
           summary: "device {{ $labels.device }} of {{ $labels.instance }} is full"
-          description: "It refuses every change (507) until there is space. Reads still work."
+          description: "It accepts at most deletions until there is space. Reads still work."
           runbook_url: docs/run/alerts.md#martletdevicefull
 
       - alert: MartletDeviceLowSpace

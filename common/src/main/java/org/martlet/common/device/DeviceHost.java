@@ -25,6 +25,12 @@ public interface DeviceHost {
     return false;
   }
 
+  /// Whether a device's database has run out of space, so that the device should be opened again
+  /// when there is some; never blocks. RocksDB itself would wait for a whole write buffer of room.
+  default boolean awaitsSpace(String name) {
+    return false;
+  }
+
   /// A number that grows after an open device has stored a change, and stays while it is idle.
   long changes(String name);
 

@@ -29,6 +29,14 @@ public interface Disk {
   /// - Errors: [NoSuchFileException] if the parent is missing.
   DiskFile create(Path file) throws DiskFault, FileAlreadyExistsException, NoSuchFileException;
 
+  /// Makes a file take up so many bytes, whose content means nothing. Creates the file and its
+  /// directory if they are missing.
+  ///
+  /// @return false if that is not possible on this disk, or not now
+  default boolean allocate(Path file, long bytes) throws DiskFault, NoSuchFileException {
+    return false;
+  }
+
   /// Removes a file or an empty directory; open handles of the file stay valid.
   ///
   /// @return whether it existed

@@ -31,13 +31,18 @@ public sealed class DiskFault extends IOException permits DiskFull, DiskOutOfHan
   /// Converts an exception of the JDK.
   static DiskFault of(DiskOperation operation, Path path, IOException cause) {
     String reason = reason(cause);
-    if (FULL.stream().anyMatch(reason::contains)) {
+    if (saysFull(reason)) {
       return new DiskFull(operation, path, cause);
     }
     if (OUT_OF_HANDLES.stream().anyMatch(reason::contains)) {
       return new DiskOutOfHandles(operation, path, cause);
     }
     return new DiskFault(operation, path, cause);
+  }
+
+  /// Whether the system's text for an error means that the space or the quota is used up.
+  public static boolean saysFull(String reason) {
+    return FULL.stream().anyMatch(reason::contains);
   }
 
   private static String reason(IOException cause) {

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.CLibrary;
 
 /// The files of the machine; one instance can serve any number of devices.
 ///
@@ -72,6 +73,17 @@ public final class RealDisk implements Disk {
     } catch (IOException e) {
       throw DiskFault.of(operation, file, e);
     }
+  }
+
+  @Override
+  public boolean allocate(Path file, long bytes) throws DiskFault, NoSuchFileException {
+    createDirectory(Objects.requireNonNull(file.getParent()));
+    try {
+      create(file).close();
+    } catch (FileAlreadyExistsException e) {
+      // A crash may have left it without its bytes.
+    }
+    return CLibrary.allocate(file, bytes);
   }
 
   @Override
@@ -163,6 +175,12 @@ public final class RealDisk implements Disk {
 
   @Override
   public DiskSpace space(Path directory) throws DiskFault, NoSuchFileException {
+    CLibrary.FileSystem told = CLibrary.fileSystem(directory).orElse(null);
+    if (told != null && told.bytes() > 0) {
+      long privileged = CLibrary.isRoot() ? Math.max(0, told.free() - told.available()) : 0;
+      return new DiskSpace(
+          told.available(), told.bytes(), privileged, told.freeInodes(), told.inodes());
+    }
     // Looking up a file store in the table of mounts costs far more than the answer. This way is
     // shorter, but does not report errors: it returns 0.
     File path = directory.toFile();

@@ -11,16 +11,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Measures the free space of a device, at most once a second.
+/// Measures the free bytes and inodes of a device, once a second; more often for deletions.
 ///
 /// Measuring blocks on the device. One caller does it, and all others continue with the previous
 /// result.
 ///
 /// Threads: any; one call a second blocks on the device, and the first calls wait for the first
-/// result.
+/// result. A call that gives up [Ballast] blocks, too.
 public final class SpaceGauge {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGauge.class);
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /// A deletion must not miss that another program has just filled the disk.
+  private static final long FRESH_FOR_WAY_OUT_NANOS = Duration.ofMillis(20).toNanos();
+
   private static final int SHARES = 10_000;
 
   /// A refused body shows for so long that the device is low on space, unless it is larger than
@@ -35,7 +39,7 @@ public final class SpaceGauge {
     AMPLE,
     /// No bodies, or not those that clients send; see [SpaceUse] for the rest.
     LOW,
-    /// Not even deletions.
+    /// At most deletions, and the changes of the cluster.
     FULL
   }
 
@@ -55,17 +59,42 @@ public final class SpaceGauge {
       return new Measure(moment, reserve, hard, exhausted, space, fast);
     }
 
+    Measure with(DiskSpace other) {
+      return new Measure(takenAt, reserve, hard, false, other, null);
+    }
+
     /// Negative if less is free than this use must leave.
     long room(SpaceUse use) {
-      long room = space == null ? Long.MAX_VALUE : space.usable() - use.floor(reserve, hard);
-      return fast != null && fast.room(use) < 0 ? Math.min(room, -1) : room;
+      if (space == null) {
+        return Long.MAX_VALUE;
+      }
+      long room = (use.isWayOut() ? space.writable() : space.usable()) - use.floor(reserve, hard);
+      boolean lacksInodes =
+          use == SpaceUse.DATA
+              ? !space.hasInodes(space.inodeReserve() + 1)
+              : !use.isWayOut() && !hasWorkingInodes();
+      return lacksInodes || (fast != null && fast.room(use) < 0) ? Math.min(room, -1) : room;
+    }
+
+    boolean hasWorkingInodes() {
+      return space == null || space.hasInodes(DiskSpace.WORKING_INODES);
+    }
+
+    /// Whether this drive has the bytes, and the inodes that a database needs for them.
+    boolean suffices(SpaceUse use, long bytes) {
+      return space == null || (with(space).room(use) >= bytes && hasWorkingInodes());
     }
 
     Level level() {
-      if (isExhausted || room(SpaceUse.DELETION) < 0) {
+      Level ofFast = fast == null ? Level.AMPLE : fast.level();
+      if (isExhausted
+          || ofFast == Level.FULL
+          || !hasWorkingInodes()
+          || (space != null && space.usable() < hard)) {
         return Level.FULL;
       }
-      return room(SpaceUse.DATA) < 0 ? Level.LOW : Level.AMPLE;
+      boolean isLow = room(SpaceUse.DATA) < 0 || (space != null && space.isLowOnInodes());
+      return isLow ? Level.LOW : Level.AMPLE;
     }
   }
 
@@ -79,6 +108,7 @@ public final class SpaceGauge {
   private final LongSupplier nanos;
   private final ReentrantLock measuring = new ReentrantLock();
   private final AtomicLong takenSince = new AtomicLong();
+  private final AtomicLong inodesSince = new AtomicLong();
   private volatile Measure last;
   private volatile boolean measured;
   private volatile @Nullable Path fastDrive;
@@ -101,13 +131,17 @@ public final class SpaceGauge {
   }
 
   public Level level() {
+    return level(FRESH_NANOS);
+  }
+
+  private Level level(long freshNanos) {
     if (!measured) {
       measuring.lock();
-    } else if (!isStale() || !measuring.tryLock()) {
+    } else if (!isStale(freshNanos) || !measuring.tryLock()) {
       return lastLevel();
     }
     try {
-      if (!measured || isStale()) {
+      if (!measured || isStale(freshNanos)) {
         last = measure();
         measured = true;
       }
@@ -133,24 +167,79 @@ public final class SpaceGauge {
     return Optional.ofNullable(last.space());
   }
 
-  private boolean isStale() {
+  private boolean isStale(long freshNanos) {
     long age = nanos.getAsLong() - last.takenAt();
-    return age >= FRESH_NANOS || age < 0;
+    return age >= freshNanos || age < 0;
   }
 
-  /// Whether a use has room for this many more bytes, by the last result; never blocks.
+  /// Whether a use has room for this many more bytes, by the last result. It blocks only for a
+  /// deletion or the like, for which it gives up ballast.
   public boolean hasRoom(SpaceUse use, long bytes) {
-    Measure known = last;
+    Measure known = lastFor(use, bytes);
     return noted(known, use, bytes, fits(known, use, bytes, takenSince.get()));
   }
 
   /// The same for bytes that are about to be written. If they fit, they count as used until the
   /// next measurement. Otherwise, many writes between two measurements could use up the reserve.
   public boolean letIn(SpaceUse use, long bytes) {
-    Measure known = last;
+    Measure known = lastFor(use, bytes);
     long before =
         takenSince.getAndUpdate(taken -> fits(known, use, bytes, taken) ? taken + bytes : taken);
     return noted(known, use, bytes, fits(known, use, bytes, before));
+  }
+
+  /// Whether a body may get a file of its own. If many have got one since the last measurement,
+  /// this measures again, and blocks.
+  public boolean letInFile(SpaceUse use) {
+    // The file may need a new directory, too.
+    long taken = inodesSince.addAndGet(2);
+    DiskSpace space = last.space();
+    return space == null
+        || space.hasInodes(space.inodeReserve() + taken)
+        || measureNow().room(use) >= 0;
+  }
+
+  /// Measures the room for compaction and databases, and gives up any ballast while that is less
+  /// than wanted; blocks.
+  ///
+  /// @return bytes; negative if they may write nothing
+  public long makeRoom(long wanted) {
+    return release(measureNow(), 0, SpaceUse.CLUSTER, wanted).room(SpaceUse.CLUSTER);
+  }
+
+  private Measure lastFor(SpaceUse use, long bytes) {
+    if (!use.isWayOut()) {
+      return last;
+    }
+    if (!last.isExhausted()) {
+      level(FRESH_FOR_WAY_OUT_NANOS);
+    }
+    long taken = use == SpaceUse.CLEANUP ? takenSince.get() : 0;
+    return release(last, use.keptBallast(), use, bytes + taken);
+  }
+
+  private Measure release(Measure known, int kept, SpaceUse use, long bytes) {
+    if (!known.isExhausted() && known.suffices(use, bytes)) {
+      return known;
+    }
+    Ballast ballast = new Ballast(disk, root);
+    // A full quota need not show in the measurement.
+    int least = known.isExhausted() ? 1 : 0;
+    boolean hasReleased =
+        ballast.release(kept, least, space -> known.with(space).suffices(use, bytes));
+    // Another thread or server may have made room since the last measurement.
+    return hasReleased || !known.isExhausted() ? measureNow() : known;
+  }
+
+  private Measure measureNow() {
+    measuring.lock();
+    try {
+      last = measure();
+      measured = true;
+      return last;
+    } finally {
+      measuring.unlock();
+    }
   }
 
   private boolean noted(Measure known, SpaceUse use, long bytes, boolean fits) {
@@ -196,6 +285,7 @@ public final class SpaceGauge {
     long now = nanos.getAsLong();
     Measure before = last;
     takenSince.set(0);
+    inodesSince.set(0);
     try {
       return measure(now, root, measureFast(now, before.fast()));
     } catch (IOException e) {

@@ -3,8 +3,8 @@ package org.martlet.common.disk;
 /// The shares of a device that are kept free, in ten-thousandths.
 ///
 /// @param reserve with less free space, bodies are refused
-/// @param reserveHard with less free space, deletions are refused; not above `reserve`. See
-///     [SpaceUse] for all other writes
+/// @param reserveHard with less free space, the device counts as full; not above `reserve`. See
+///     [SpaceUse] for what it still accepts
 public record SpaceMarks(int reserve, int reserveHard) {
   public static final SpaceMarks DEFAULT = new SpaceMarks(100, 10);
 

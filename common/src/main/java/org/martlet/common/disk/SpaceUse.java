@@ -16,20 +16,35 @@ public enum SpaceUse {
   SERVICE,
 
   /// Revocations, and the steps before parts or a lockable version are deleted. They go seven
-  /// eighths of that way. Tenants can repeat them, but each repetition replaces a record, so
-  /// compaction gets that space back.
+  /// eighths of that way, and in any case down to the last MiB. Tenants can repeat them, but each
+  /// repetition replaces a record, so compaction gets that space back.
   CLEANUP,
 
-  /// Deletions of something that is there, and compaction. They stop at the hard reserve.
+  /// Deletions of something that is there. They go down to the hard reserve, and in any case to
+  /// the last 512 KiB.
   DELETION,
 
-  /// The cluster's record and users, which only operators write. They may take half of the hard
-  /// reserve.
+  /// The cluster's record and users, which only operators write, and compaction. They may take
+  /// half of what deletions leave.
   CLUSTER;
+
+  /// A disk that another program has filled has only its [Ballast], which is far less than the hard
+  /// reserve of a large disk.
+  private static final long LAST_BYTES = 512 << 10;
 
   /// The one of both that may take more.
   public SpaceUse orMore(SpaceUse other) {
     return compareTo(other) >= 0 ? this : other;
+  }
+
+  /// Whether it is one of the ways out of a full disk, for which that gives up ballast.
+  boolean isWayOut() {
+    return compareTo(CLEANUP) >= 0;
+  }
+
+  /// How many files of the ballast it must leave. The last half is for compaction and databases.
+  int keptBallast() {
+    return this == CLEANUP ? Ballast.FILES * 3 / 4 : Ballast.FILES / 2;
   }
 
   /// The bytes that must stay free, given both reserves in bytes.
@@ -38,9 +53,9 @@ public enum SpaceUse {
       case DATA -> reserve;
       case METADATA -> hard + (reserve - hard) / 2;
       case SERVICE -> hard + (reserve - hard) / 4;
-      case CLEANUP -> hard + (reserve - hard) / 8;
-      case DELETION -> hard;
-      case CLUSTER -> hard / 2;
+      case CLEANUP -> Math.min(hard + (reserve - hard) / 8, 2 * LAST_BYTES);
+      case DELETION -> Math.min(hard, LAST_BYTES);
+      case CLUSTER -> Math.min(hard, LAST_BYTES) / 2;
     };
   }
 }

@@ -1,5 +1,6 @@
 package org.martlet.common.kv;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +44,36 @@ public final class KeyValueEngine implements KeyValueOpener, AutoCloseable {
         sharing((part, onClose) -> opening(directory, part).open(families, log, onClose));
     makeThreads();
     return store;
+  }
+
+  /// The directory for temporary files may lie on the full disk, so shared memory is tried, too.
+  @Override
+  public KeyValueStore openScratchCopy(Path directory, List<KeyValueFamily> families, LogUse log)
+      throws KeyValueFault {
+    KeyValueFault fault =
+        new KeyValueFault(
+            KeyValueFault.Kind.NO_SPACE, "no space to open " + directory + ", or a copy of it");
+    for (String parent : List.of(System.getProperty("java.io.tmpdir", "/tmp"), "/dev/shm")) {
+      try {
+        return open(ScratchCopy.of(directory, Path.of(parent)), families, log);
+      } catch (IOException e) {
+        fault.addSuppressed(e);
+      }
+    }
+    throw fault;
+  }
+
+  private RocksStore open(ScratchCopy copy, List<KeyValueFamily> families, LogUse log)
+      throws KeyValueFault {
+    try {
+      return sharing(
+          (part, onClose) ->
+              opening(copy.directory(), part)
+                  .openWithoutCompactions(families, log, onClose.andThen(closed -> copy.close())));
+    } catch (KeyValueFault | RuntimeException e) {
+      copy.close();
+      throw e;
+    }
   }
 
   /// Opens a database only for reading, even if another process has it open. This changes nothing

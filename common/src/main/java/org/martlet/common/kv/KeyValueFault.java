@@ -1,6 +1,8 @@
 package org.martlet.common.kv;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
+import org.martlet.common.disk.DiskFull;
 
 /// A database failed to do something.
 ///
@@ -27,6 +29,15 @@ public final class KeyValueFault extends IOException {
   public KeyValueFault(Kind kind, String message) {
     super(message);
     this.kind = kind;
+  }
+
+  /// Whether a disk or a database has failed for lack of space, by an exception and its causes.
+  public static boolean isLackOfSpace(Throwable failure) {
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause ->
+                cause instanceof DiskFull
+                    || (cause instanceof KeyValueFault fault && fault.kind == Kind.NO_SPACE));
   }
 
   public Kind kind() {

@@ -1,6 +1,7 @@
 package org.martlet.common.kv;
 
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.DiskFault;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -12,11 +13,18 @@ final class RocksFaults {
     return new KeyValueFault(kindOf(e.getStatus()), what + ": " + e.getMessage(), e);
   }
 
+  /// RocksDB has no code for EDQUOT, and ends its text with that of the system.
+  private static boolean isQuota(Status status) {
+    String text = String.valueOf(status.getState());
+    return status.getCode() == Status.Code.IOError
+        && DiskFault.saysFull(text.substring(text.lastIndexOf(':') + 1));
+  }
+
   private static KeyValueFault.Kind kindOf(@Nullable Status status) {
     if (status == null) {
       return KeyValueFault.Kind.IO;
     }
-    if (status.getSubCode() == Status.SubCode.NoSpace) {
+    if (status.getSubCode() == Status.SubCode.NoSpace || isQuota(status)) {
       return KeyValueFault.Kind.NO_SPACE;
     }
     return status.getCode() == Status.Code.Corruption

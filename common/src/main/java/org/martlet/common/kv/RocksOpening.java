@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.martlet.common.disk.DiskFault;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -43,6 +44,7 @@ final class RocksOpening {
   private final Cache cache;
   private final WriteBufferManager writeBuffers;
   private final List<AbstractNativeReference> owned = new ArrayList<>();
+  private boolean compacts = true;
 
   RocksOpening(
       Path directory, KeyValueConfig config, Cache cache, WriteBufferManager writeBuffers) {
@@ -61,6 +63,14 @@ final class RocksOpening {
           }
           return openChecked(families, log, false, onClose);
         });
+  }
+
+  /// Opens an existing database that leaves its tables as they are.
+  RocksStore openWithoutCompactions(
+      List<KeyValueFamily> families, LogUse log, Consumer<RocksStore> onClose)
+      throws KeyValueFault {
+    compacts = false;
+    return open(families, log, onClose);
   }
 
   /// Changes and creates nothing.
@@ -114,7 +124,9 @@ final class RocksOpening {
     } catch (KeyValueFault e) {
       throw e;
     } catch (IOException e) {
-      throw new KeyValueFault(KeyValueFault.Kind.IO, "open " + directory, e);
+      boolean isFull = DiskFault.saysFull(String.valueOf(e.getMessage()));
+      throw new KeyValueFault(
+          isFull ? KeyValueFault.Kind.NO_SPACE : KeyValueFault.Kind.IO, "open " + directory, e);
     }
   }
 
@@ -206,7 +218,8 @@ final class RocksOpening {
   }
 
   private ColumnFamilyDescriptor descriptor(byte[] name, KeyValueFamily.Access access) {
-    return new ColumnFamilyDescriptor(name, own(RocksOptions.family(access, config, cache)));
+    return new ColumnFamilyDescriptor(
+        name, own(RocksOptions.family(access, config, cache)).setDisableAutoCompactions(!compacts));
   }
 
   private <T extends AbstractNativeReference> T own(T object) {

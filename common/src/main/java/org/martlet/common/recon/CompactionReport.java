@@ -56,6 +56,18 @@ public record CompactionReport(
         failedVolumes);
   }
 
+  /// Counts the bytes that were cut off a volume which stays.
+  public CompactionReport cut(long bytes) {
+    return new CompactionReport(
+        volume,
+        volumeBytes,
+        walkedBytes,
+        movedBytes,
+        freedBytes + bytes,
+        removedVolumes,
+        failedVolumes);
+  }
+
   public CompactionReport failed(int volumes) {
     return new CompactionReport(
         volume, volumeBytes, walkedBytes, movedBytes, freedBytes, removedVolumes, volumes);

@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import com.google.common.base.Throwables;
+import com.google.common.math.LongMath;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -14,6 +15,7 @@ import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /// Linux's system calls for files and pipes that the JDK lacks. Each returns what the C function
 /// does: -1 if it fails, also on a system without it.
@@ -24,6 +26,7 @@ public final class CLibrary {
   private static final long ERRNO = CALL_STATE.byteOffset(PathElement.groupElement("errno"));
   private static final int EAGAIN = 11;
   private static final int O_RDONLY = 0;
+  private static final int O_WRONLY = 1;
   private static final int O_NONBLOCK = 0x800;
   private static final int O_CLOEXEC = 0x80000;
   private static final int F_SETPIPE_SZ = 1031;
@@ -32,6 +35,16 @@ public final class CLibrary {
   private static final int POSIX_FADV_WILLNEED = 3;
   private static final int POSIX_FADV_DONTNEED = 4;
 
+  private static final boolean IS_LINUX = System.getProperty("os.name", "").equals("Linux");
+
+  /// More than `struct statvfs` has. It begins with eight numbers of 64 bits.
+  private static final int STATVFS_LONGS = 32;
+
+  private static final MethodHandle STATVFS =
+      function("statvfs", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+  private static final MethodHandle GETEUID = function("geteuid", FunctionDescriptor.of(JAVA_INT));
+  private static final MethodHandle FALLOCATE =
+      function("posix_fallocate", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG));
   private static final MethodHandle OPEN =
       function("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
   private static final MethodHandle CLOSE =
@@ -59,6 +72,62 @@ public final class CLibrary {
           Linker.Option.captureCallState("errno"));
 
   private CLibrary() {}
+
+  /// The figures of a file system.
+  ///
+  /// @param free bytes, with those that only root may use
+  /// @param available bytes, without those
+  /// @param inodes 0 if it does not count them
+  public record FileSystem(long bytes, long free, long available, long inodes, long freeInodes) {}
+
+  /// Empty if the call fails, and on other systems, whose structure has another shape.
+  public static Optional<FileSystem> fileSystem(Path path) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment result = arena.allocate(JAVA_LONG, STATVFS_LONGS);
+      if (!IS_LINUX || (int) STATVFS.invokeExact(arena.allocateFrom(path.toString()), result) < 0) {
+        return Optional.empty();
+      }
+      long[] fields = result.toArray(JAVA_LONG);
+      long block = fields[1];
+      // Some file systems without a count tell the highest unsigned number.
+      boolean countsInodes = fields[5] > 0 && fields[7] >= 0;
+      return Optional.of(
+          new FileSystem(
+              bytes(fields[2], block),
+              bytes(fields[3], block),
+              bytes(fields[4], block),
+              countsInodes ? fields[5] : 0,
+              countsInodes ? fields[7] : 0));
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  private static long bytes(long blocks, long block) {
+    return blocks < 0 ? Long.MAX_VALUE : LongMath.saturatedMultiply(blocks, block);
+  }
+
+  public static boolean isRoot() {
+    try {
+      return (int) GETEUID.invokeExact() == 0;
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  /// Allocates the first bytes of an existing file, and returns whether that has succeeded.
+  public static boolean allocate(Path file, long bytes) {
+    try (Arena arena = Arena.ofConfined()) {
+      int descriptor = (int) OPEN.invokeExact(arena.allocateFrom(file.toString()), O_WRONLY);
+      if (descriptor < 0) {
+        return false;
+      }
+      int error = (int) FALLOCATE.invokeExact(descriptor, 0L, bytes);
+      return close(descriptor) == 0 && error == 0;
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
 
   /// Returns the descriptor. The JDK does not tell that of a channel.
   public static int openForRead(Path file) {

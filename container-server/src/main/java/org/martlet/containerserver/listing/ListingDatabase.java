@@ -65,6 +65,12 @@ final class ListingDatabase {
     }
   }
 
+  /// Call this after [#open] has found no space.
+  KeyValueStore openScratchCopy(Path device) throws IOException {
+    return opener.openScratchCopy(
+        Database.LISTINGS.directory(disk, device), ListingKeys.FAMILIES, LogUse.ALWAYS);
+  }
+
   /// How many databases that were moved aside are still on a device.
   static int movedAside(Disk disk, Path device) throws IOException {
     return aside(disk, Database.LISTINGS.base(disk, device)).size();

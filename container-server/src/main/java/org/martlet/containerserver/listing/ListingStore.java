@@ -99,6 +99,8 @@ public final class ListingStore implements AutoCloseable {
   private final AtomicLong dropsWithBlocks = new AtomicLong();
   private volatile @Nullable ListingFault offline;
   private volatile boolean isCorrupt;
+  private volatile boolean lackedSpace;
+  private volatile boolean isServing;
   private volatile boolean committing;
   private volatile long commitBegan;
 
@@ -218,6 +220,17 @@ public final class ListingStore implements AutoCloseable {
   /// Whether the device may lack listings or rows that it has once acknowledged; never blocks.
   public boolean isFilling(ListingKind kind) {
     return filling.includes(kind);
+  }
+
+  /// Whether the last write has found no space, or the database is only a temporary copy because
+  /// there was none to open it; never blocks.
+  public boolean awaitsSpace() {
+    return lackedSpace || database.isScratch();
+  }
+
+  /// Ends the recovery after the opening. From now on, a temporary copy refuses every change.
+  public void beginServing() {
+    isServing = true;
   }
 
   /// Whether it went offline for that reason; never blocks.
@@ -580,9 +593,13 @@ public final class ListingStore implements AutoCloseable {
   }
 
   private void write(KeyValueBatch batch, WriteMode mode) throws KeyValueFault {
+    if (database.isScratch() && isServing) {
+      throw new KeyValueFault(KeyValueFault.Kind.NO_SPACE, "the listings can only be read");
+    }
     try {
       database.chain().addTo(batch);
       store.write(batch, mode);
+      lackedSpace = false;
       database.chain().written();
     } finally {
       ahead.written(batch);
@@ -610,7 +627,10 @@ public final class ListingStore implements AutoCloseable {
   private void fail(List<PendingChange<?>> group, KeyValueFault cause) {
     ListingFault fault;
     if (cause.kind() == KeyValueFault.Kind.NO_SPACE) {
-      LOG.warn("device {}: no space for changes of listings", device, cause);
+      if (!lackedSpace) {
+        LOG.warn("device {}: no space for changes of listings: {}", device, cause.getMessage());
+      }
+      lackedSpace = true;
       fault = new ListingFault(ListingFault.Kind.FULL, "no space for changes", cause);
     } else if (cause.kind() == KeyValueFault.Kind.CORRUPT) {
       fault = corrupt(cause);

@@ -14,11 +14,14 @@ import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.WriteMode;
 import org.martlet.containerserver.listing.row.ListingKeys;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A device's listing database, with all that its opening has found out.
 ///
 /// @param ofKey whether its digests were made with the cluster's key
 /// @param lostFrom see [ListingStore#lostFrom]
+/// @param isScratch whether it is a temporary copy, because the disk had no space to open it
 record OpenDatabase(
     Path device,
     KeyValueStore store,
@@ -28,32 +31,55 @@ record OpenDatabase(
     CorruptionMark corruption,
     LossMark loss,
     Chain chain,
-    SettingsCopy copy) {
+    SettingsCopy copy,
+    boolean isScratch) {
+  private static final Logger LOG = LoggerFactory.getLogger(OpenDatabase.class);
   private static final byte FORMAT = 2;
 
   static OpenDatabase of(
       Path device, Disk disk, KeyValueOpener opener, ListingEnvironment environment)
       throws IOException {
     try {
-      return attempt(device, disk, opener, environment);
+      return ofDisk(device, disk, opener, environment);
+    } catch (KeyValueFault e) {
+      if (e.kind() != KeyValueFault.Kind.NO_SPACE) {
+        throw e;
+      }
+      LOG.warn(
+          "the listings of {} only serve reads until it has space: {}", device, e.getMessage());
+      return attempt(device, disk, opener, environment, true);
+    }
+  }
+
+  private static OpenDatabase ofDisk(
+      Path device, Disk disk, KeyValueOpener opener, ListingEnvironment environment)
+      throws IOException {
+    try {
+      return attempt(device, disk, opener, environment, false);
     } catch (KeyValueFault e) {
       if (e.kind() != KeyValueFault.Kind.CORRUPT) {
         throw e;
       }
       new ListingDatabase(disk, opener, environment.clock())
           .moveAside(Database.LISTINGS.directory(disk, device), String.valueOf(e.getMessage()));
-      return attempt(device, disk, opener, environment);
+      return attempt(device, disk, opener, environment, false);
     }
   }
 
   private static OpenDatabase attempt(
-      Path device, Disk disk, KeyValueOpener opener, ListingEnvironment environment)
+      Path device,
+      Disk disk,
+      KeyValueOpener opener,
+      ListingEnvironment environment,
+      boolean isScratch)
       throws IOException {
     SettingsLog log = new SettingsLog(disk, device.resolve(Database.SETTINGS));
     ListingDatabase files = new ListingDatabase(disk, opener, environment.clock());
     KeyValueStore store =
-        files.open(
-            device, log.header().map(SettingsLog.Header::manifest).orElse(ManifestSeal.NONE));
+        isScratch
+            ? files.openScratchCopy(device)
+            : files.open(
+                device, log.header().map(SettingsLog.Header::manifest).orElse(ManifestSeal.NONE));
     SettingsCopy copy = new SettingsCopy(log, store);
     try {
       LossMark loss = new LossMark(disk, device);
@@ -61,8 +87,8 @@ record OpenDatabase(
       loss.check(store, log);
       checkFormat(store);
       boolean ofKey = isOfKey(store, environment.digestKey());
-      new OutdatedMark(disk, device).moveInto(store);
-      copy.open();
+      new OutdatedMark(disk, device).moveInto(store, isScratch);
+      copy.open(isScratch);
       Filling filling = Filling.read(store);
       if (!loss.isSet() && copy.closed().isEmpty()) {
         files.tidy(device);
@@ -76,7 +102,8 @@ record OpenDatabase(
           new CorruptionMark(disk, device),
           loss,
           chain,
-          copy);
+          copy,
+          isScratch);
     } catch (IOException e) {
       copy.close();
       store.close();

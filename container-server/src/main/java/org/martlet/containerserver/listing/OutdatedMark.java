@@ -22,13 +22,16 @@ public record OutdatedMark(Disk disk, Path device) {
     disk.syncDirectory(device);
   }
 
-  void moveInto(KeyValueStore store) throws IOException {
+  /// @param isScratch whether the database is a temporary copy: then the file stays
+  void moveInto(KeyValueStore store, boolean isScratch) throws IOException {
     if (disk.exists(file())) {
       KeyValueBatch batch = store.newBatch();
       Filling.begin(batch);
       store.write(batch, WriteMode.SYNCED);
-      disk.delete(file());
-      disk.syncDirectory(device);
+      if (!isScratch) {
+        disk.delete(file());
+        disk.syncDirectory(device);
+      }
     }
   }
 }

@@ -41,6 +41,7 @@ final class SettingsCopy {
   private long length;
   private long rewriteFrom;
   private long sequence;
+  private boolean isDetached;
 
   SettingsCopy(SettingsLog log, KeyValueStore store) {
     this.log = log;
@@ -48,7 +49,10 @@ final class SettingsCopy {
   }
 
   /// Writes the file anew unless it is sound, and the database has not changed without it.
-  void open() throws KeyValueFault {
+  ///
+  /// @param isScratch whether the database is a temporary copy: then the file stays as it is
+  void open(boolean isScratch) throws KeyValueFault {
+    isDetached = isScratch;
     sequence = store.figure(KeyValueFigure.SEQUENCE);
     long live = 0;
     try (KeyValueCursor states = store.cursor(ListingKeys.LISTINGS, KeyRange.all())) {
@@ -60,6 +64,9 @@ final class SettingsCopy {
       }
     }
     rewriteFrom = 2 * live + SLACK_BYTES;
+    if (isDetached) {
+      return;
+    }
     try {
       Optional<SettingsLog.Header> header = log.header();
       if (header.isPresent()) {
@@ -105,6 +112,9 @@ final class SettingsCopy {
   /// Follows a write of the database. The entries are durable on return.
   synchronized void written(List<SettingsLog.Entry> entries, WriteMode mode) {
     entries.forEach(this::follow);
+    if (isDetached) {
+      return;
+    }
     try {
       if (mode == WriteMode.SYNCED) {
         sequence = store.figure(KeyValueFigure.SEQUENCE);

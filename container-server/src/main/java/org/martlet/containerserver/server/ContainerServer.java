@@ -263,6 +263,12 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
         && online.store().isCorrupt();
   }
 
+  @Override
+  public boolean awaitsSpace(String name) {
+    ListingDevice device = devices.get(name);
+    return device != null && device.awaitsSpace();
+  }
+
   /// The ids of the losses for which devices wait to be rebuilt; never blocks.
   public Set<String> losses() {
     return devices.values().stream()
@@ -364,6 +370,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       }
       takeBack(directory, store);
       ownRows.recover(name, online);
+      store.beginServing();
       return online;
     } catch (IOException | RuntimeException e) {
       store.close();

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskOutOfHandles;
+import org.martlet.common.kv.KeyValueFault;
 import org.martlet.control.witness.Continuity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ import org.slf4j.LoggerFactory;
 ///   is not tried again until it has been away, or an operator asks for it.
 /// - A device that turns out to be outdated is closed, and opened again without its vote.
 /// - So is one whose listing database turns out to be corrupt.
+/// - A device whose database has run out of space is opened again when there is some.
 /// - A device that another process has locked is opened when the lock is free.
 /// - Nothing is opened here while anything still works on the device that was here before.
 /// - Threads: one at a time; every method may block on the disk.
@@ -40,12 +43,14 @@ final class DeviceSlot {
   private final Eyes eyes;
   private final DeviceHost host;
   private final Continuity continuity;
+  private final WorkingSpace space;
 
   /// What the host was last told about.
   private Sight known = new Sight.Nothing();
 
   private boolean open;
   private boolean reopening;
+  private boolean failedForSpace;
   private int looksUntilMending;
   private DeviceWork.@Nullable Begun work;
 
@@ -55,7 +60,9 @@ final class DeviceSlot {
   /// The lock of another process that keeps the device closed.
   private @Nullable Path awaited;
 
-  DeviceSlot(String name, Path directory, Eyes eyes, DeviceHost host, Continuity continuity) {
+  DeviceSlot(
+      String name, Path directory, Eyes eyes, DeviceHost host, Continuity continuity, Disk disk) {
+    this.space = new WorkingSpace(disk);
     this.name = name;
     this.directory = directory;
     this.eyes = eyes;
@@ -67,6 +74,7 @@ final class DeviceSlot {
   void follow() {
     if (open) {
       host.failure(name).or(this::whyGone).ifPresent(this::beginClosing);
+      failedForSpace = !open && host.awaitsSpace(name);
       looksUntilMending = Math.max(0, looksUntilMending - 1);
       if (!open && looksUntilMending == 0 && host.needsReopening(name)) {
         reopening = true;
@@ -75,6 +83,9 @@ final class DeviceSlot {
     }
     if (open) {
       continuity.keep(host.changes(name)).ifPresent(this::beginClosing);
+      if (open && known instanceof Sight.Device device) {
+        followSpace(device.directory());
+      }
       reopening = !open;
     }
     if (!open && isReleased()) {
@@ -86,8 +97,19 @@ final class DeviceSlot {
     }
   }
 
+  private void followSpace(Path device) {
+    if (!host.awaitsSpace(name)) {
+      space.keep(device);
+    } else if (space.isWorthOpening(device)) {
+      beginClosing("its database had run out of space, and is opened again");
+    }
+  }
+
   private boolean isWorthAnotherTry() {
     return reopening
+        || (failedForSpace
+            && known instanceof Sight.Device device
+            && space.isWorthOpening(device.directory()))
         || continuity.deservesAnotherTry()
         || (awaited != null && eyes.isFree(awaited));
   }
@@ -120,6 +142,7 @@ final class DeviceSlot {
   boolean close() {
     awaited = null;
     reopening = false;
+    failedForSpace = false;
     stamp();
     if (open) {
       beginClosing("it was closed by martlet disk; 'martlet disk add' opens it again");
@@ -188,6 +211,7 @@ final class DeviceSlot {
 
   private void take(Sight now) {
     known = now;
+    failedForSpace = false;
     reopening = false;
     awaited = null;
     switch (now) {
@@ -201,6 +225,7 @@ final class DeviceSlot {
   private void tryToOpen(Path found) {
     try {
       host.expect(name, found);
+      space.beforeOpening(found);
       continuity.admit(found);
       host.open(name, found);
       open = true;
@@ -211,6 +236,7 @@ final class DeviceSlot {
     } catch (DeviceRefused e) {
       refuse(String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
+      failedForSpace = KeyValueFault.isLackOfSpace(e);
       refuse(String.valueOf(e));
       LOG.debug("device {}", name, e);
     }

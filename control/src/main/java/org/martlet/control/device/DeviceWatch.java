@@ -224,7 +224,8 @@ public final class DeviceWatch implements AutoCloseable {
             devices.root().resolve(name),
             new Lookout(devices, name, disk, cluster),
             host,
-            fast.before(witnesses.of(name, disk), name, cluster)),
+            fast.before(witnesses.of(name, disk), name, cluster),
+            disk),
         new ThreadPoolExecutor(
             1,
             1,

@@ -332,12 +332,14 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
 
   private Optional<Symptom> ownShortage(Disk disk) {
     Remedy remedy = clues.remedies().moreSpace();
+    String reason = disk.objects() == null ? null : disk.objects().reason();
+    String why = reason == null || reason.isEmpty() ? "" : " (" + reason + ")";
     if (disk.state().equals("full")) {
       return Optional.of(
           critical(
               Problem.DISK_FULL,
               disk,
-              "it is full and accepts nothing, not even deletes" + failingUploads(),
+              "it is full" + why + " and accepts at most deletes" + failingUploads(),
               remedy));
     }
     if (disk.state().equals("low_space")) {
@@ -348,7 +350,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
               Problem.DISK_NEARLY_FULL,
               disk,
               level,
-              "it is nearly full and accepts no more objects" + failingUploads(),
+              "it is nearly full" + why + " and accepts no more objects" + failingUploads(),
               remedy));
     }
     boolean isTooFull = disk.fill() > health.fillWarningPercent() / 100;

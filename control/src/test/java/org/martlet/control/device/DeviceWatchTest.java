@@ -17,6 +17,8 @@ import org.martlet.common.device.DeviceLocked;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.device.ServedDevices;
+import org.martlet.common.disk.CrashDisk;
+import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.control.witness.Continuity;
 
@@ -34,9 +36,11 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   private boolean workHangs;
   private boolean stale;
   private boolean locked;
+  private boolean awaitsSpace;
   private boolean isExpected;
   private boolean wasExpectedWhenAdmitted;
-  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this, this);
+  private final CrashDisk disk = new CrashDisk(new PowerSwitch(), Path.of("/d1"));
+  private final DeviceSlot slot = new DeviceSlot("d1", Path.of("/d1"), this, this, this, disk);
   private Optional<String> outdated = Optional.empty();
 
   @Override
@@ -99,6 +103,11 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
   }
 
   @Override
+  public boolean awaitsSpace(String name) {
+    return awaitsSpace;
+  }
+
+  @Override
   public long changes(String name) {
     return 0;
   }
@@ -135,6 +144,34 @@ class DeviceWatchTest implements DeviceHost, DeviceSlot.Eyes, Continuity {
     assertThat(seeing(OLD)).isEmpty();
     assertThat(seeing(new Sight.Nothing())).containsExactly("stop", "release", "forget");
     assertThat(slot.isTaken()).isFalse();
+  }
+
+  @Test
+  void aDeviceWhoseDatabaseHadNoSpaceIsOpenedAgainWithRoomAndNotAtEachLook() {
+    seeing(OLD);
+    disk.capacity(0);
+    awaitsSpace = true;
+    assertThat(seeing(OLD)).isEmpty();
+
+    disk.capacity(1 << 20);
+    assertThat(seeing(OLD)).containsExactly("stop", "release", "open", "work");
+    assertThat(seeing(OLD)).as("that has not helped").isEmpty();
+
+    disk.capacity(3 << 20);
+    assertThat(seeing(OLD)).contains("open");
+  }
+
+  @Test
+  void listingsThatCouldNotBeOpenedForLackOfSpaceGetAnotherTry() {
+    disk.capacity(0);
+    seeing(OLD);
+    failure = Optional.of("no space");
+    awaitsSpace = true;
+    assertThat(seeing(OLD)).containsExactly("stop", "release");
+
+    disk.capacity(1 << 20);
+
+    assertThat(seeing(OLD)).containsExactly("open", "work");
   }
 
   @Test

@@ -318,7 +318,7 @@ class FullClusterIT {
 
   private void commandsNameTheLackOfSpace() throws IOException {
     fillAll(EXHAUSTED);
-    awaitStatus("not even deletes");
+    awaitStatus("at most deletes");
     for (String command :
         List.of(
             "users create photos:bob --owner",

@@ -7,6 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.martlet.common.device.Database;
+import org.martlet.common.disk.Ballast;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
 
@@ -27,9 +30,16 @@ final class SmallDisks implements AutoCloseable {
     return disks.getLast().mountPoint();
   }
 
-  /// Adds a foreign file that leaves this share of a disk free.
+  /// Adds foreign files that leave this share of a disk free. The ballast goes, too: the server
+  /// would give it up, and so change that share.
   void fill(int disk, double percent) throws IOException {
     Path directory = disks.get(disk).mountPoint();
+    fill(directory, percent);
+    Database.removeTree(new RealDisk(), directory.resolve(Ballast.DIRECTORY));
+    fill(directory, percent);
+  }
+
+  private static void fill(Path directory, double percent) throws IOException {
     FileStore store = Files.getFileStore(directory);
     long bytes = store.getUsableSpace() - Math.round(store.getTotalSpace() * percent / 100);
     if (bytes > 0) {

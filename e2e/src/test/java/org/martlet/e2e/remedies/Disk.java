@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.martlet.common.device.Database;
+import org.martlet.common.disk.Ballast;
+import org.martlet.common.disk.RealDisk;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
 
@@ -41,9 +44,11 @@ final class Disk implements AutoCloseable {
     image = Ext4Image.create(file, directory, SIZE, "defaults");
   }
 
-  /// Takes all space but so many bytes with a file that is not Martlet's.
+  /// Takes all space but so many bytes with a file that is not Martlet's. The ballast goes, too:
+  /// the server would give it up, and so change the free space.
   Path fill(long free) throws IOException {
     Path filler = directory.resolve("filler");
+    Database.removeTree(new RealDisk(), directory.resolve(Ballast.DIRECTORY));
     long bytes = Files.getFileStore(directory).getUsableSpace() - free;
     MartletProcess.run(List.of("fallocate", "-l", Long.toString(bytes), filler.toString()), null);
     return filler;

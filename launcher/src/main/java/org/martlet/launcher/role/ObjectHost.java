@@ -72,6 +72,11 @@ record ObjectHost(
   }
 
   @Override
+  public boolean awaitsSpace(String name) {
+    return devices.awaitsSpace(name);
+  }
+
+  @Override
   public long changes(String name) {
     return devices.changedBytes(name);
   }

@@ -27,6 +27,7 @@ import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueCursor;
 import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueFigure;
 import org.martlet.common.kv.KeyValueReader;
 import org.martlet.common.kv.KeyValueSnapshot;
 import org.martlet.common.kv.KeyValueStore;
@@ -105,6 +106,11 @@ public final class ObjectIndex implements AutoCloseable {
   /// The key-value families of an index's database.
   public static List<KeyValueFamily> families() {
     return List.of(Keys.OBJECTS, Keys.DUE, Keys.EXPIRIES, Keys.DIGESTS, Keys.BLOBS, Keys.META);
+  }
+
+  /// The memory of the changes that are not flushed. A flush writes far less.
+  public long unflushedBytes() throws KeyValueFault {
+    return store.figure(KeyValueFigure.BUFFERED_BYTES);
   }
 
   /// Loads the figures that are kept in memory. Call this once, before anything else.

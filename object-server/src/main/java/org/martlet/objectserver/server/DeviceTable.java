@@ -140,6 +140,12 @@ public final class DeviceTable {
         : Optional.empty();
   }
 
+  /// See [DeviceStore#awaitsSpace].
+  public boolean awaitsSpace(String name) {
+    Device device = devices.get(name);
+    return device != null && device.store().awaitsSpace();
+  }
+
   /// The bytes that changes have written to a device since it was opened; never blocks.
   public long changedBytes(String name) {
     Device device = devices.get(name);

@@ -11,11 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.http.Response;
 import org.martlet.common.json.Json;
 import org.martlet.common.protocol.Refused;
@@ -247,14 +249,21 @@ final class ReconHandler {
   }
 
   /// Why the device does not work normally, as a text; empty if it does.
-  private static String reason(DeviceStatus status) {
+  private static String reason(DeviceStatus status, Optional<DiskSpace> space) {
+    String lack =
+        space
+            .filter(DiskSpace::isLowOnInodes)
+            .map(
+                low ->
+                    "only %d of its %d inodes are free".formatted(low.freeInodes(), low.inodes()))
+            .orElse("");
     return switch (status) {
       case DeviceStatus.Offline offline -> offline.reason();
       case DeviceStatus.Hung hung ->
           "a write has not returned for " + hung.since().toSeconds() + " s";
       case DeviceStatus.Online online -> "";
-      case DeviceStatus.LowSpace low -> "";
-      case DeviceStatus.Full full -> "";
+      case DeviceStatus.LowSpace low -> lack;
+      case DeviceStatus.Full full -> lack;
       case DeviceStatus.Closed closed -> "";
     };
   }
@@ -291,6 +300,14 @@ final class ReconHandler {
     String state = DeviceMeters.State.of(status).tag();
     long waiting = device.lanes().depth();
     return new DevicesReport.Device(
-        device.name(), state, reason(status), null, null, waiting, null, null, stored);
+        device.name(),
+        state,
+        reason(status, store.lastSpace()),
+        null,
+        null,
+        waiting,
+        null,
+        null,
+        stored);
   }
 }

@@ -78,6 +78,10 @@ public interface DeviceStore extends AutoCloseable {
   /// The device's condition as of the last measure of the space; never blocks.
   DeviceStatus lastStatus();
 
+  /// Whether the index has run out of space, so that the device should be opened again when there
+  /// is some; never blocks.
+  boolean awaitsSpace();
+
   /// Counts the faults since the device was opened.
   FaultCounts faults();
 

@@ -75,7 +75,7 @@ public final class RecordReader {
       throws DiskFault, MalformedRecord {
     Volumes.Pin pin;
     try {
-      pin = volumes.pin(at.volume());
+      pin = volumes.pin(at);
     } catch (NoSuchFileException e) {
       throw new MalformedRecord("volume " + at.volume() + " is missing", e);
     }

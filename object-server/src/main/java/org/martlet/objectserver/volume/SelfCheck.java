@@ -63,7 +63,7 @@ public final class SelfCheck {
         offset += header.length();
         soundTo = offset;
       }
-      if (soundTo < end) {
+      if (soundTo < Math.min(end, volumes.keptTo(volume))) {
         findings.headless(soundTo, end);
       }
       buffer = file.buffer();

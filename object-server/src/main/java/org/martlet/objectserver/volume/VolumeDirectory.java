@@ -100,7 +100,16 @@ public final class VolumeDirectory {
         continue;
       }
       if (header != null) {
-        volumes.add(check(path, header, size));
+        VolumeInfo volume =
+            check(path, header, header.cutTo() > 0 ? Math.min(size, header.cutTo()) : size);
+        if (clean && volume.size() < size) {
+          // A crash has interrupted its shortening.
+          try (DiskFile file = disk.openForWrite(path)) {
+            file.truncate(volume.size());
+            file.force(true);
+          }
+        }
+        volumes.add(volume);
       } else if (size <= VolumeHeader.BYTES) {
         if (clean) {
           disk.delete(path);
@@ -194,6 +203,28 @@ public final class VolumeDirectory {
         e.addSuppressed(suppressed);
       }
       throw e;
+    }
+  }
+
+  /// Cuts the end off a sealed volume, and removes its summary.
+  ///
+  /// - Durability: on stable storage on return. After an earlier crash, the header has the old or
+  ///   the new end, and [#survey] removes what lies behind that.
+  void shorten(int number, long end) throws IOException {
+    summaries.delete(number);
+    try (DiskFile file = disk.openForWrite(path(number))) {
+      VolumeHeader header = readHeader(file);
+      if (header == null) {
+        throw new MalformedRecord(path(number) + " has no valid header", null);
+      }
+      ByteBuffer copy = header.withCutTo(end).encode().limit(VolumeHeader.COPY_BYTES);
+      // One copy is whole at any moment.
+      for (int at = 0; at < VolumeHeader.BYTES; at += VolumeHeader.COPY_BYTES) {
+        file.write(copy.duplicate(), at);
+        file.force(false);
+      }
+      file.truncate(Math.min(end, file.size()));
+      file.force(true);
     }
   }
 

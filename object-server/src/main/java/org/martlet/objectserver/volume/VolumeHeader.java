@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param previous the number of the previous volume; 0 for none
 /// @param previousEnd the end of that one, all of which was on stable storage
 /// @param createdTicks the time of creation, in ticks of 10 µs
+/// @param cutTo compaction has given up the bytes from here on; 0 if it has not
 record VolumeHeader(
     int version,
     int number,
@@ -26,7 +27,8 @@ record VolumeHeader(
     int epoch,
     int previous,
     long previousEnd,
-    long createdTicks) {
+    long createdTicks,
+    long cutTo) {
   static final int COPY_BYTES = 512;
   static final int BYTES = 2 * COPY_BYTES;
 
@@ -34,11 +36,17 @@ record VolumeHeader(
   private static final int MAX_VERSION = 2;
   private static final int CRC_OFFSET = COPY_BYTES - Integer.BYTES;
 
+  VolumeHeader withCutTo(long end) {
+    return new VolumeHeader(
+        version, number, device, salt, epoch, previous, previousEnd, createdTicks, end);
+  }
+
   ByteBuffer encode() {
     ByteBuffer to = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
     to.putLong(MAGIC).putInt(version).putInt(number);
     to.putLong(device.getMostSignificantBits()).putLong(device.getLeastSignificantBits());
     to.putLong(salt).putInt(epoch).putInt(previous).putLong(previousEnd).putLong(createdTicks);
+    to.putLong(cutTo);
     to.putInt(CRC_OFFSET, crc(to, 0));
     to.put(COPY_BYTES, to, 0, COPY_BYTES);
     return to.clear();
@@ -76,6 +84,7 @@ record VolumeHeader(
         copy.getLong(),
         copy.getInt(),
         copy.getInt(),
+        copy.getLong(),
         copy.getLong(),
         copy.getLong());
   }

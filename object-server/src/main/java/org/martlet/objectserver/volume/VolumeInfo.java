@@ -37,8 +37,11 @@ public final class VolumeInfo {
   }
 
   /// Where its records end. A successor that was begun while this volume was missing or cut short
-  /// does not say so.
+  /// does not say so. Nor does the successor of one that compaction has shortened.
   public long endBefore(VolumeInfo next) {
+    if (header.cutTo() > 0) {
+      return header.cutTo();
+    }
     return (next.previous() == number() && next.previousEnd() > 0) ? next.previousEnd() : size;
   }
 

@@ -104,7 +104,8 @@ public final class VolumeWriter implements AutoCloseable {
             settings.epoch(),
             number,
             end,
-            settings.ticks().getAsLong());
+            settings.ticks().getAsLong(),
+            0);
     DiskFile next = directory.create(header);
     DiskFile before = file;
     file = next;
@@ -129,6 +130,11 @@ public final class VolumeWriter implements AutoCloseable {
   /// The first byte after the last record.
   public long end() {
     return end;
+  }
+
+  /// Limits the zeros behind the last record from now on, so that they leave a full disk its room.
+  public void limitZeros(long bytes) {
+    zeros.limitTo(bytes);
   }
 
   /// Adds a record to the group.

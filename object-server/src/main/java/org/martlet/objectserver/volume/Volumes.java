@@ -1,10 +1,15 @@
 package org.martlet.objectserver.volume;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -26,6 +31,13 @@ public final class Volumes implements AutoCloseable {
   private final VolumeDirectory directory;
   private VolumeList known = new VolumeList();
   private final LinkedHashMap<Integer, Open> open = new LinkedHashMap<>(16, 0.75f, true);
+
+  /// The new ends of the volumes that were shortened since the start, or are about to be.
+  private final Map<Integer, Long> cuts = new HashMap<>();
+
+  /// The records that are being read in several steps.
+  private final Multiset<RecordLocation> held = HashMultiset.create();
+
   private boolean closed;
 
   public Volumes(VolumeDirectory directory) {
@@ -87,6 +99,7 @@ public final class Volumes implements AutoCloseable {
     Open unused;
     synchronized (this) {
       known.remove(number);
+      cuts.remove(number);
       unused = open.remove(number);
       if (unused != null) {
         unused.retired = true;
@@ -96,6 +109,47 @@ public final class Volumes implements AutoCloseable {
     if (unused != null) {
       closeQuietly(unused.file);
     }
+  }
+
+  /// Cuts the end off a sealed volume. The durable index must not refer to that end.
+  ///
+  /// - Durability: the bytes are gone for good on return.
+  ///
+  /// @param end the offset of a record
+  /// @return false if somebody still reads a record there, so that nothing was cut
+  public boolean shorten(int number, long end) throws IOException {
+    synchronized (this) {
+      cuts.merge(number, end, Math::min);
+      if (held.stream().anyMatch(at -> at.volume() == number && at.end() > end)) {
+        return false;
+      }
+    }
+    directory.shorten(number, end);
+    synchronized (this) {
+      known.put(new KnownVolume(number, Objects.requireNonNull(known.get(number)).salt(), end));
+    }
+    return true;
+  }
+
+  /// The offset behind which the bytes of a volume may vanish at any moment.
+  synchronized long keptTo(int number) {
+    return cuts.getOrDefault(number, Long.MAX_VALUE);
+  }
+
+  /// Opens the volume of a record, and keeps [#shorten] from cutting that record off.
+  ///
+  /// @throws NoSuchFileException if the record is gone already
+  Pin pin(RecordLocation at) throws DiskFault, NoSuchFileException {
+    Pin pin = pin(at.volume());
+    synchronized (this) {
+      if (at.end() <= keptTo(at.volume())) {
+        held.add(at);
+        pin.record = at;
+        return pin;
+      }
+    }
+    pin.close();
+    throw new NoSuchFileException(directory.path(at.volume()).toString());
   }
 
   /// Opens a volume, or uses the open file.
@@ -159,9 +213,12 @@ public final class Volumes implements AutoCloseable {
     }
   }
 
-  private void unpin(Open file) {
+  private void unpin(Open file, @Nullable RecordLocation record) {
     boolean unused;
     synchronized (this) {
+      if (record != null) {
+        held.remove(record);
+      }
       file.pins--;
       unused = (closed || file.retired) && file.pins == 0;
     }
@@ -204,6 +261,7 @@ public final class Volumes implements AutoCloseable {
   public final class Pin implements AutoCloseable {
     private final Open open;
     private final long salt;
+    private @Nullable RecordLocation record;
 
     /// Call this only inside the monitor.
     private Pin(long salt, Open open) {
@@ -223,7 +281,7 @@ public final class Volumes implements AutoCloseable {
     /// Call this only once.
     @Override
     public void close() {
-      unpin(open);
+      unpin(open, record);
     }
   }
 }

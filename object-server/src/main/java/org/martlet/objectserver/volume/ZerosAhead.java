@@ -11,7 +11,7 @@ import org.martlet.common.disk.DiskKind;
 /// groups get none, because each byte would be written twice.
 ///
 /// A hard disk writes a MiB in less time than it takes to store a size. So there, *small* grows
-/// with the volume up to that. Volumes are short on a full disk, and so are their zeros.
+/// with the volume up to that.
 ///
 /// - Invariant: only the newest volume has them. After a crash they are cut off as a torn end.
 /// - Threads: the committer's only.
@@ -29,6 +29,7 @@ final class ZerosAhead {
   private final long limit;
   private final int smallAtMost;
   private int smallGroups;
+  private long mostAhead = Long.MAX_VALUE;
 
   /// No zeros lie behind this offset.
   private long until;
@@ -39,6 +40,10 @@ final class ZerosAhead {
     this.limit = limit < SMALLEST_VOLUME ? 0 : limit;
   }
 
+  void limitTo(long bytes) {
+    mostAhead = Math.max(0, bytes);
+  }
+
   /// Call this when a group is written, before its sync.
   void follow(DiskFile file, long groupStart, long end) throws DiskFault {
     long small = Math.clamp(end / 2 / GROUPS_AHEAD, SMALL_GROUP, smallAtMost);
@@ -46,7 +51,7 @@ final class ZerosAhead {
     if (smallGroups < GROUPS_IN_A_ROW || end <= until || end >= limit) {
       return;
     }
-    until = Math.min(end + GROUPS_AHEAD * small, limit);
+    until = Math.min(end + Math.min(GROUPS_AHEAD * small, mostAhead), limit);
     try {
       for (long at = end; at < until; at += ZEROS.capacity()) {
         file.write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), until - at)), at);

@@ -19,6 +19,7 @@ import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceGauge;
 import org.martlet.common.disk.SpaceUse;
+import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.protocol.Reserves;
@@ -56,6 +57,7 @@ public final class ListingDevice {
   private final Map<ListingKind, LastPass> passes = new EnumMap<>(ListingKind.class);
   private volatile DeviceState state = new DeviceState.Opening();
   private volatile int movedAside;
+  private volatile boolean failedForSpace;
 
   /// From its opening until it is closed, whatever the state.
   private volatile @Nullable ListingStore store;
@@ -179,6 +181,7 @@ public final class ListingDevice {
       become(new DeviceState.Refused(String.valueOf(e.getMessage())));
     } catch (IOException | RuntimeException e) {
       LOG.error("device {}: listings cannot be opened", name, e);
+      failedForSpace = KeyValueFault.isLackOfSpace(e);
       become(new DeviceState.Offline(String.valueOf(e.getMessage())));
     }
   }
@@ -200,6 +203,13 @@ public final class ListingDevice {
       case DeviceState.Refused refused -> Optional.of(refused.reason());
       case DeviceState.Offline offline -> Optional.of(offline.reason());
     };
+  }
+
+  /// Whether the database has run out of space, in use or at its opening; never blocks.
+  public boolean awaitsSpace() {
+    return state instanceof DeviceState.Online online
+        ? online.store().awaitsSpace()
+        : failedForSpace;
   }
 
   /// Takes the device offline, and lets go of its disk. Blocks; can be repeated.

@@ -33,7 +33,7 @@ final class BlobUpload implements BlobWriter {
   }
 
   static BlobUpload begin(DeviceParts parts, SpaceUse use) throws StoreFault {
-    letIn(parts, use, 1);
+    check(parts.health().letInFile(use));
     DeviceHealth.Watch watch = parts.health().watch();
     try {
       long id = parts.notes().blobIds().next();
@@ -45,8 +45,7 @@ final class BlobUpload implements BlobWriter {
     }
   }
 
-  private static void letIn(DeviceParts parts, SpaceUse use, long bytes) throws StoreFault {
-    MutationOutcome.Refusal refusal = parts.health().letIn(use, bytes);
+  private static void check(MutationOutcome.@Nullable Refusal refusal) throws StoreFault {
     if (refusal != null) {
       throw new StoreFault("the device accepts no bodies: " + refusal, refusal);
     }
@@ -74,7 +73,7 @@ final class BlobUpload implements BlobWriter {
     for (ByteBuffer chunk : chunks) {
       bytes += chunk.remaining();
     }
-    letIn(parts, use, bytes);
+    check(parts.health().letIn(use, bytes));
     DeviceHealth.Watch watch = parts.health().watch();
     try {
       appender.append(chunks);

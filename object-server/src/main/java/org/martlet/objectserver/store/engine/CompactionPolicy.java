@@ -18,8 +18,27 @@ import java.util.function.IntToLongFunction;
 /// which that garbage is no more than the free space. Else it would fill any device whose live data
 /// takes two thirds.
 final class CompactionPolicy {
-  /// If there is little space, up to nine written bytes for each free one are still worth it.
-  private static final double SHARE_WHEN_SHORT = 0.1;
+  /// Less garbage than this is worth neither a new volume nor a rewrite at a high cost.
+  static final long LEAST_GARBAGE = 64 << 10;
+
+  /// How much a device wants its garbage back.
+  enum Demand {
+    /// It has space.
+    USUAL(1),
+    /// It has little space, so up to nine written bytes for each free one are worth it.
+    SHORT(0.1),
+    /// It refuses bodies; or it is at rest, and has so little data that all is soon rewritten.
+    HIGH(0.05),
+    /// It refuses bodies and is at rest. This share is below the reserve that deletions can use up.
+    UTMOST(0.005);
+
+    /// The share of garbage in a volume that is enough.
+    private final double share;
+
+    Demand(double share) {
+      this.share = share;
+    }
+  }
 
   /// Each try looks at all earlier volumes.
   private static final int RUNS_TRIED = 16;
@@ -37,18 +56,12 @@ final class CompactionPolicy {
     this.share = share;
   }
 
-  /// The space for rewritten volumes.
+  /// The condition of a device.
   ///
-  /// @param isShort whether bodies are refused, or will be soon
-  /// @param room bytes that may still be written
   /// @param free the share of the device that is free
-  record Space(boolean isShort, long room, double free) {}
+  record Space(Demand demand, double free) {}
 
   /// The volume with the most garbage, if it has enough; of several, the oldest.
-  ///
-  /// The live data must fit on the device before the volume is removed: a rewrite that cannot
-  /// finish would cost space. If a volume cannot be rewritten now, it may be possible later:
-  /// deletions need little room, and leave less to rewrite.
   ///
   /// @param sealed the sizes of complete volumes, by number
   /// @param neededBytes the size of the live data in a volume
@@ -58,13 +71,16 @@ final class CompactionPolicy {
       IntToLongFunction neededBytes,
       Space space,
       IntPredicate excluded) {
-    double affordable = space.isShort() ? 0 : 2 * space.free();
-    double least = Math.min(share, Math.max(affordable, SHARE_WHEN_SHORT));
+    double usual = Math.min(share, Math.max(2 * space.free(), Demand.SHORT.share));
+    double least = Math.min(usual, space.demand().share);
     return sealed.entrySet().stream()
         .filter(volume -> !excluded.test(volume.getKey()))
         .map(v -> candidate(v.getKey(), v.getValue(), neededBytes.applyAsLong(v.getKey())))
         .filter(candidate -> candidate.garbage() >= least)
-        .filter(candidate -> candidate.needed() == 0 || candidate.needed() <= space.room())
+        .filter(
+            one ->
+                one.garbage() >= Math.min(usual, Demand.SHORT.share)
+                    || one.bytes() >= LEAST_GARBAGE)
         .min(MOST_GARBAGE_FIRST)
         .map(candidate -> OptionalInt.of(candidate.volume()))
         .orElseGet(OptionalInt::empty);
@@ -108,10 +124,11 @@ final class CompactionPolicy {
   }
 
   /// @param garbage the share of garbage; all of it if the volume has no live data
-  private record Candidate(int volume, long needed, double garbage) {}
+  /// @param bytes of garbage
+  private record Candidate(int volume, long bytes, double garbage) {}
 
   private static Candidate candidate(int volume, long size, long needed) {
     double garbage = needed == 0 ? 1 : Math.max(0, 1 - (double) needed / size);
-    return new Candidate(volume, needed, garbage);
+    return new Candidate(volume, size - needed, garbage);
   }
 }

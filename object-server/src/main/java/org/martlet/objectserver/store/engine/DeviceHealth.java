@@ -36,6 +36,8 @@ final class DeviceHealth {
   private final Set<Watch> underWay = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Condition> announced = new AtomicReference<>(Condition.SERVING);
   private volatile boolean indexFull;
+  private volatile boolean isIndexScratch;
+  private volatile boolean hasFlushFailed;
 
   /// The condition of the device. The log reports each change.
   private enum Condition {
@@ -98,7 +100,7 @@ final class DeviceHealth {
     if (longest.compareTo(syncLimit) > 0) {
       return new DeviceStatus.Hung(longest);
     }
-    if (indexFull) {
+    if (indexFull || isIndexScratch) {
       return new DeviceStatus.Full();
     }
     return switch (level.get()) {
@@ -126,6 +128,11 @@ final class DeviceHealth {
     return refusal(() -> space.letIn(use, bytes));
   }
 
+  /// Why a new file for a body would be refused now; null if it may be created.
+  MutationOutcome.@Nullable Refusal letInFile(SpaceUse use) {
+    return refusal(() -> space.letIn(use, 1) && space.letInFile(use));
+  }
+
   /// Why even a mutation that writes nothing would be refused now; null if it would be accepted.
   MutationOutcome.@Nullable Refusal unusable() {
     return refusal(() -> true);
@@ -143,7 +150,9 @@ final class DeviceHealth {
   }
 
   private MutationOutcome.@Nullable Refusal lack(BooleanSupplier fits) {
-    return !indexFull && fits.getAsBoolean() ? null : new MutationOutcome.InsufficientStorage();
+    return !indexFull && !isIndexScratch && fits.getAsBoolean()
+        ? null
+        : new MutationOutcome.InsufficientStorage();
   }
 
   /// @throws StoreFault if the device cannot even be read
@@ -176,6 +185,26 @@ final class DeviceHealth {
   /// The index has space again, or nobody waits for it any more.
   void indexHasSpace() {
     indexFull = false;
+  }
+
+  /// The index is a temporary copy, because the disk had no space to open it. The device counts as
+  /// full until it is opened again.
+  void indexIsScratch() {
+    isIndexScratch = true;
+  }
+
+  boolean isIndexScratch() {
+    return isIndexScratch;
+  }
+
+  /// Notes whether the last flush of the index has found space.
+  void indexFlushed(boolean hadSpace) {
+    hasFlushFailed = !hadSpace;
+  }
+
+  /// See [org.martlet.objectserver.store.DeviceStore#awaitsSpace].
+  boolean awaitsSpace() {
+    return (indexFull || isIndexScratch || hasFlushFailed) && !isOver();
   }
 
   /// Takes the device offline until it is opened again. An error that is not the device's fault (a
@@ -236,8 +265,9 @@ final class DeviceHealth {
               name);
       case FULL ->
           LOG.error(
-              "{} is full: even deletes are refused (507) until there is space, reads go on. Remove"
-                  + " what is not Martlet's, or make the file system larger",
+              "{} is full: reads go on, and deletes while its ballast lasts; all else is refused"
+                  + " (507). Delete objects, remove what is not Martlet's, or make the file system"
+                  + " larger",
               name);
       case HUNG ->
           LOG.error(
@@ -269,6 +299,13 @@ final class DeviceHealth {
   /// Bytes that can be written before everything is refused, as of the last measure.
   long roomAtAll() {
     return space.roomAtAll();
+  }
+
+  /// Measures the room for compaction, and gives up ballast while that is less than wanted; blocks.
+  ///
+  /// @return bytes; negative if compaction may write nothing
+  long makeRoom(long wanted) {
+    return space.makeRoom(wanted);
   }
 
   /// From 0 to 1, as of the last measure; 1 before the first one.

@@ -73,8 +73,11 @@ final class DeviceInspection {
       String left = (space.usable() >> 20) + " MiB are left";
       problems.add(
           space.usable() < hard
-              ? "The device is full, " + left + ": nothing is taken, not even deletes."
+              ? "The device is full, " + left + ": at most deletes are taken."
               : "The device is low on space, " + left + ": no bodies are taken, deletes are.");
+    }
+    if (space.isLowOnInodes()) {
+      problems.add("The device is low on inodes, " + space.freeInodes() + " are left.");
     }
     return new DeviceFacts.Space(space.total(), space.usable(), reserve, hard);
   }

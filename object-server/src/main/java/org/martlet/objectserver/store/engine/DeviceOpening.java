@@ -20,6 +20,7 @@ import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.kv.KeyValueStore;
+import org.martlet.common.kv.LogUse;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.runtime.DirectMemory;
 import org.martlet.objectserver.audit.BlobSweep;
@@ -108,10 +109,12 @@ final class DeviceOpening {
           damagedIndex.set(e);
         }
         case NO_SPACE -> {
-          if (!oldIndexes.remove()) {
-            throw e;
+          if (oldIndexes.remove()) {
+            LOG.warn("no space for the index of {}: the damaged one is dropped", config.root(), e);
+            return open();
           }
-          LOG.warn("no space for the index of {}: the damaged one is dropped", config.root(), e);
+          LOG.warn("{} only serves reads until it has space: {}", config.root(), e.getMessage());
+          health.indexIsScratch();
         }
         case IO -> throw e;
       }
@@ -395,7 +398,10 @@ final class DeviceOpening {
 
   private ObjectIndex openIndex() throws IOException {
     Path path = Database.INDEX.directory(disk, config.root());
-    KeyValueStore store = environment.databases().open(path, ObjectIndex.families());
+    KeyValueStore store =
+        health.isIndexScratch()
+            ? environment.databases().openScratchCopy(path, ObjectIndex.families(), LogUse.MIXED)
+            : environment.databases().open(path, ObjectIndex.families());
     byte[] secret = environment.clusterSecret().getBytes(StandardCharsets.UTF_8);
     return new ObjectIndex(store, format.device(), secret);
   }

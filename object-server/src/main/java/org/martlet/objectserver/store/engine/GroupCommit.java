@@ -497,7 +497,7 @@ final class GroupCommit {
     boolean unchanged = entry != null && entry.sequence() == request.found().sequence();
     if (entry != null && unchanged) {
       switch (request.copy()) {
-        case Request.Copy.Gone gone -> relocateGone(gone.kind(), key, entry);
+        case Request.Copy.Gone gone -> relocateGone(gone, key, entry);
         case Request.Copy.Whole whole -> relocateWhole(whole, entry);
       }
     }
@@ -505,13 +505,15 @@ final class GroupCommit {
   }
 
   /// A gone record is needed while an older volume may have a record of the key.
-  private void relocateGone(RecordKind kind, ObjectKey key, IndexEntry entry) throws IOException {
-    OptionalInt oldest =
-        parts
-            .volumes()
-            .oldest(entry.oldestVolume(), entry.record().volume() - entry.clearVolumes());
+  private void relocateGone(Request.Copy.Gone gone, ObjectKey key, IndexEntry entry)
+      throws IOException {
+    int behind =
+        gone.volumeStays()
+            ? entry.newestVolume() + 1
+            : entry.record().volume() - entry.clearVolumes();
+    OptionalInt oldest = parts.volumes().oldest(entry.oldestVolume(), behind);
     if (oldest.isPresent()) {
-      log.moveGone(kind, key, entry, oldest.getAsInt());
+      log.moveGone(gone.kind(), key, entry, oldest.getAsInt());
     } else {
       change.remove(key, entry);
     }

@@ -31,7 +31,6 @@ import org.martlet.objectserver.volume.RecordLocation;
 ///
 /// Threads: the committer's.
 final class GroupLog {
-  private static final long SMALLEST_VOLUME = 256 << 10;
   private static final long ROOM_FOR_SUMMARIES = 16 << 20;
 
   private final DeviceParts parts;
@@ -47,6 +46,7 @@ final class GroupLog {
     this.change = change;
     // The last free space belongs to deletions.
     this.summarizes = parts.notes().areKept() && parts.health().roomAtAll() > ROOM_FOR_SUMMARIES;
+    parts.writer().limitZeros(parts.health().roomAtAll() / 4);
   }
 
   /// The content of a record behind its envelope.
@@ -163,19 +163,9 @@ final class GroupLog {
     }
   }
 
-  /// Compaction needs room for a copy of a volume's live data. So volumes end earlier once the free
-  /// space is less than two of them: compacting the last makes room for the one before it.
-  private boolean outgrowsTheRoom() {
-    return parts.writer().end() > Math.max(SMALLEST_VOLUME, parts.health().roomAtAll() / 2);
-  }
-
   private RecordLocation append(LogEntry entry) throws IOException {
     if (!begun) {
-      if (outgrowsTheRoom()) {
-        parts.writer().beginVolume();
-      } else {
-        parts.writer().begin();
-      }
+      parts.writer().begin();
       begun = true;
     }
     RecordLocation at = parts.writer().append(entry);

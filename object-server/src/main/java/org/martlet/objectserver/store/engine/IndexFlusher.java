@@ -69,10 +69,15 @@ final class IndexFlusher {
   ///
   /// @return whether everything that was committed before the call is durable in the index
   boolean flushNow() {
+    if (health.isIndexScratch()) {
+      return false;
+    }
     LogPosition target = startFlush();
     try {
+      health.makeRoom(index.unflushedBytes() / 2);
       table.update();
       index.flush();
+      health.indexFlushed(true);
       lock.lock();
       try {
         flushed = target;
@@ -85,6 +90,7 @@ final class IndexFlusher {
         LOG.warn("no space to flush the index: {}", e.getMessage());
         health.faults().index(e);
         health.foundFull();
+        health.indexFlushed(false);
       } else {
         health.offline("flush of the index failed", e);
       }

@@ -298,6 +298,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public boolean awaitsSpace() {
+    return parts.health().awaitsSpace();
+  }
+
+  @Override
   public FaultCounts faults() {
     return parts.health().faults();
   }

@@ -166,9 +166,7 @@ public final class OfflineDevice implements AutoCloseable {
     Map<Integer, Long> end = new TreeMap<>();
     for (int i = 0; i + 1 < found.size(); i++) {
       VolumeInfo volume = found.get(i);
-      VolumeInfo next = found.get(i + 1);
-      boolean adjacent = next.previous() == volume.number();
-      end.put(volume.number(), adjacent ? next.previousEnd() : volume.size());
+      end.put(volume.number(), volume.endBefore(found.get(i + 1)));
     }
     if (!found.isEmpty()) {
       VolumeInfo last = found.getLast();

@@ -152,7 +152,9 @@ sealed interface Request {
   /// The content of a relocated record.
   sealed interface Copy {
     /// A gone record of this kind.
-    record Gone(RecordKind kind) implements Copy {}
+    ///
+    /// @param volumeStays whether the earlier records of its own volume will outlive it
+    record Gone(RecordKind kind, boolean volumeStays) implements Copy {}
 
     /// An object or a tombstone.
     ///

@@ -27,8 +27,8 @@ import org.martlet.objectserver.volume.VolumeScanner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Moves the live data out of one volume. It walks the records of the volume, and lets the
-/// committer write each record again to which the index still points.
+/// Moves the live data out of one volume, or out of its end. It walks the records there, and lets
+/// the committer write each record again to which the index still points.
 ///
 /// It walks a stretch of the volume, looks its keys up in the order of the index, and then copies
 /// in the order of the log. So the head does not jump between log and index for each record, and
@@ -55,6 +55,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   private final Pace pace;
   private final LongPredicate goesOn;
   private final int volume;
+  private final long from;
   private final List<Request.Relocate> batch = new ArrayList<>();
   private final List<ByteBuffer> taken = new ArrayList<>();
   private final List<Walked> stretch = new ArrayList<>();
@@ -66,6 +67,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   private long movedBytes;
   private long walkedBytes;
   private boolean foundDamage;
+  private boolean foundNeeded;
 
   private record Walked(ObjectKey key, RecordKind kind, RecordLocation at) {}
 
@@ -92,7 +94,9 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
       Pace pace,
       LongPredicate goesOn) {}
 
-  VolumeRewrite(Tools tools, int volume) {
+  /// @param from the offset of the first record to look at
+  VolumeRewrite(Tools tools, int volume, long from) {
+    this.from = from;
     this.parts = tools.parts();
     this.queue = tools.queue();
     this.damage = tools.damage();
@@ -109,7 +113,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   long run(long size) throws IOException {
     return moving(
         () -> {
-          new VolumeScanner(parts.volumes()).scan(volume, VolumeInfo.FIRST_RECORD, size, this);
+          new VolumeScanner(parts.volumes()).scan(volume, from, size, this);
           moveStretch();
         });
   }
@@ -123,6 +127,11 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   /// Whether the walk skipped bytes that should be records.
   boolean foundDamage() {
     return foundDamage;
+  }
+
+  /// Whether the index pointed to any of the records. If not, it never will again.
+  boolean foundNeeded() {
+    return foundNeeded;
   }
 
   private interface Walk {
@@ -150,8 +159,12 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   }
 
   private boolean isHere(IndexEntry entry) {
-    return entry.record().volume() == volume
-        || (entry.body() instanceof BodyLocation.InRecord body && body.at().volume() == volume);
+    return isHere(entry.record())
+        || (entry.body() instanceof BodyLocation.InRecord body && isHere(body.at()));
+  }
+
+  private boolean isHere(RecordLocation at) {
+    return at.volume() == volume && at.end() > from;
   }
 
   @Override
@@ -205,16 +218,20 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
   }
 
   @Override
-  public void damaged(int damagedVolume, long from, long to) {
-    LOG.error("volume {} is damaged from {} to {}: not copied", damagedVolume, from, to);
+  public void damaged(int damagedVolume, long start, long to) {
+    LOG.error("volume {} is damaged from {} to {}: not copied", damagedVolume, start, to);
     foundDamage = true;
   }
 
   private void move(ObjectKey key, IndexEntry entry, RecordKind kind) throws IOException {
     pace.bytes(0);
+    foundNeeded = true;
     Request.Copy copy;
     try {
-      copy = entry.isPresent() ? whole(key, entry) : new Request.Copy.Gone(kind);
+      copy =
+          entry.isPresent()
+              ? whole(key, entry)
+              : new Request.Copy.Gone(kind, from > VolumeInfo.FIRST_RECORD);
     } catch (MalformedRecord e) {
       if (entry.equals(parts.index().get(key))) {
         damage.report(key, entry, e);
@@ -256,7 +273,7 @@ final class VolumeRewrite implements VolumeScanner.Visitor {
       return;
     }
     pace.bytes(batchBytes);
-    if (parts.health().refusal(SpaceUse.DELETION, 0) != null) {
+    if (parts.health().refusal(SpaceUse.CLUSTER, batchBytes) != null) {
       throw new Stopped(volume);
     }
     queue.addAll(batch);

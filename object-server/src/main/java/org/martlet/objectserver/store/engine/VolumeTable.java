@@ -11,15 +11,16 @@ import org.martlet.objectserver.volume.Volumes;
 
 /// Keeps what a start needs of each sealed volume in the index, so that it need not open the files.
 ///
-/// - Invariant: the table has only volumes before the index's position. They never change, and
-///   their numbers are not given out again while this index lives. It may lack some, and have some
-///   that are gone: the directory says which exist.
+/// - Invariant: the table has only volumes before the index's position. They do not change while
+///   it has them, and their numbers are not given out again while this index lives. It may lack
+///   some, and have some that are gone: the directory says which exist.
 /// - Threads: any.
 final class VolumeTable {
   private final ObjectIndex index;
   private final Volumes volumes;
   private final DeviceFormat format;
   private volatile boolean isBehind;
+  private int leftOut;
 
   /// @param isBehind whether the start had to open volumes that the table may have
   VolumeTable(ObjectIndex index, Volumes volumes, DeviceFormat format, boolean isBehind) {
@@ -34,6 +35,14 @@ final class VolumeTable {
     return isBehind && format.keepsStartNotes();
   }
 
+  /// Keeps a volume whose size will change out of the table, from the next flush on.
+  ///
+  /// @param volume 0 for none
+  synchronized void leaveOut(int volume) {
+    leftOut = volume;
+    isBehind = true;
+  }
+
   /// Call this before the index is flushed.
   synchronized void update() throws KeyValueFault {
     if (!format.keepsStartNotes()) {
@@ -43,7 +52,8 @@ final class VolumeTable {
     Map<Integer, KnownVolume> stored = index.startKeys().volumes();
     List<KnownVolume> added = new ArrayList<>();
     for (int number : sealed.keySet()) {
-      KnownVolume volume = stored.remove(number) == null ? volumes.get(number) : null;
+      KnownVolume volume =
+          number != leftOut && stored.remove(number) == null ? volumes.get(number) : null;
       if (volume != null) {
         added.add(volume);
       }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.martlet.objectserver.store.engine.CompactionPolicy.Demand;
 
 class CompactionPolicyTest {
   private static final Map<Integer, Long> SEALED = Map.of(1, 1000L, 2, 1000L, 3, 1000L);
@@ -23,7 +24,7 @@ class CompactionPolicyTest {
   private final CompactionPolicy policy = new CompactionPolicy(0.5);
 
   private OptionalInt choose(Map<Integer, Long> live, boolean low, Integer... excluded) {
-    return choose(live, new CompactionPolicy.Space(low, Long.MAX_VALUE, 1), excluded);
+    return choose(live, new CompactionPolicy.Space(low ? Demand.SHORT : Demand.USUAL, 1), excluded);
   }
 
   private OptionalInt choose(
@@ -63,7 +64,7 @@ class CompactionPolicyTest {
             .choose(
                 sealed,
                 volume -> volumes.get(volume).size(),
-                new CompactionPolicy.Space(free < 0.02, capacity, free),
+                new CompactionPolicy.Space(free < 0.02 ? Demand.SHORT : Demand.USUAL, free),
                 volume -> false)
             .ifPresent(
                 volume -> {
@@ -100,20 +101,6 @@ class CompactionPolicyTest {
   @Test
   void passesOverWhatIsExcluded() {
     assertThat(choose(Map.of(1, 400L, 2, 300L, 3, 350L), false, 2, 3)).hasValue(1);
-  }
-
-  @Test
-  void beginsNoVolumeThatHasNoRoomToBeFinished() {
-    Map<Integer, Long> needed = Map.of(1, 400L, 2, 300L, 3, 350L);
-    assertThat(choose(needed, new CompactionPolicy.Space(true, 299, 1))).isEmpty();
-    assertThat(choose(needed, new CompactionPolicy.Space(true, 300, 1))).hasValue(2);
-  }
-
-  @Test
-  void aVolumeOfNoUseNeedsNoRoomToBeRemoved() {
-    assertThat(
-            choose(Map.of(1, 400L, 3, 350L), new CompactionPolicy.Space(true, Long.MIN_VALUE, 1)))
-        .hasValue(2);
   }
 
   @Test
