@@ -1,5 +1,6 @@
 package org.martlet.launcher.store;
 
+import java.util.Comparator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
@@ -273,7 +274,10 @@ class DamagedLogIT {
     Map<String, byte[]> stored = Map.of("/files/large", LARGE, "/history/inline", inline);
     assertSalvaged(stored);
 
-    Path volume = newestVolume(disk());
+    Path volume =
+        Collections.max(
+            MoreFiles.listFiles(disk().resolve("volumes")),
+            Comparator.comparingLong(file -> file.toFile().length()));
     site.start();
     site.must(Call.s3("PUT", "/files/later").document("later"));
     site.live(Duration.ofDays(1));
