@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.Failures;
 import org.martlet.keymanager.KeyManagerException.Kind;
 
@@ -47,12 +48,13 @@ record FileManager(Path file) implements KeyManager {
     try {
       return KeyFile.read(file);
     } catch (IOException e) {
-      throw new KeyManagerException(Kind.UNAVAILABLE, Failures.inWords(e));
+      throw new KeyManagerException(
+          Kind.UNAVAILABLE, DirectoryLink.resolvedIn(Failures.inWords(e)));
     }
   }
 
   private KeyManagerException noKey(String problem) {
-    return new KeyManagerException(Kind.NO_KEY, file + " " + problem);
+    return new KeyManagerException(Kind.NO_KEY, DirectoryLink.resolvedIn(file + " " + problem));
   }
 
   @Override

@@ -30,8 +30,10 @@ sealed interface Bays permits HomeBays, RootBays {
   /// @throws UserMistake if the directory cannot be used; nothing was changed then
   Bay take(Path directory, Optional<Bay> instead) throws IOException;
 
-  /// @throws UserMistake if the servers cannot let go of this disk while they run
-  void checkClosable(Bay bay) throws IOException;
+  /// Moves from a disk what the running servers need beside its data.
+  ///
+  /// @throws UserMistake if they cannot let go of this disk while they run
+  void vacate(Bay bay, Workshop here) throws IOException;
 
   /// Forgets a disk that is closed, and in no ring.
   ///

@@ -31,7 +31,6 @@ final class CloseDiskCommand extends DiskCommand {
   @Override
   void run(Workshop here) throws IOException {
     Bay bay = here.bays().called(disk);
-    here.bays().checkClosable(bay);
     if (!force && here.servers().state(bay) instanceof LocalServers.State.Served) {
       Optional<String> lost = Votes.ask(here.cluster(), here.client()).lostWithout(bay::is);
       if (lost.isPresent()) {
@@ -45,6 +44,7 @@ final class CloseDiskCommand extends DiskCommand {
                 .formatted(bay.name()));
       }
     }
+    here.bays().vacate(bay, here);
     here.servers().close(bay);
     if (here.servers().state(bay) instanceof LocalServers.State.Silent silent) {
       throw new UserMistake(

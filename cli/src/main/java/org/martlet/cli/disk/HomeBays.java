@@ -10,6 +10,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.runtime.Failures;
+import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.device.DeviceDirectories;
 import org.martlet.control.disk.Bay;
 import org.martlet.control.machine.Disks;
@@ -120,12 +121,19 @@ public record HomeBays(Home home) implements Bays {
   }
 
   @Override
-  public void checkClosable(Bay bay) throws IOException {
-    if (home.root().startsWith(bay.directory()) && home.isServed()) {
-      throw new UserMistake(
-          "the running server has its home on %s, in %s. To move the home, start the server again with the directories of all disks and --home NEW_DIRECTORY"
-              .formatted(bay.name(), home.root()));
+  public void vacate(Bay bay, Workshop here) throws IOException {
+    if (!home.root().startsWith(bay.directory()) || !home.isServed()) {
+      return;
     }
+    NodeClient.Answer moved =
+        NodeClient.await(here.client().send(machine(), "POST", HomeCopies.MOVE_PATH));
+    if (moved.fault() != null) {
+      throw new UserMistake(
+          "the running server has its home on %s, in %s, and cannot go on with a copy (%s). To move the home, start the server again with the directories of all disks and --home NEW_DIRECTORY"
+              .formatted(bay.name(), home.root(), moved.fault()));
+    }
+    home.moveTo(HomeCopies.original(home));
+    here.out().println("The home directory is now " + home.root() + ".");
   }
 
   @Override

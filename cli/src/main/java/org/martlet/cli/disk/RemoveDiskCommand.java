@@ -3,6 +3,7 @@ package org.martlet.cli.disk;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +107,6 @@ final class RemoveDiskCommand implements Callable<Integer> {
 
   private void run(Workshop here) throws IOException {
     Bay bay = here.bays().called(disk);
-    here.bays().checkClosable(bay);
     Member member = here.member().orElseThrow(() -> madeByHand(bay));
     if (here.bays().all().size() == 1) {
       throw new UserMistake(
@@ -120,12 +120,14 @@ final class RemoveDiskCommand implements Callable<Integer> {
     Optional<Disk> listed = known.disk(bay.name());
     if (listed.isPresent()) {
       check(here, bay, layout.isInRings(known, listed.get()));
+      here.bays().vacate(bay, here);
       store.change(now -> marked(now, known, bay));
-      apply(known, bay);
+      apply(here, known, bay);
       if (store.read().member(known.endpoint()).flatMap(now -> now.disk(bay.name())).isPresent()) {
         throw new UserMistake(bay.name() + " stays in the cluster: its removal was cancelled");
       }
     }
+    here.bays().vacate(bay, here);
     here.servers().close(bay);
     here.out().println(bay.name() + " has left the cluster. " + here.bays().forget(bay));
   }
@@ -160,8 +162,10 @@ final class RemoveDiskCommand implements Callable<Integer> {
     return marked;
   }
 
-  private void apply(Member member, Bay bay) {
-    List<String> arguments = new ArrayList<>(List.of("--cluster", login.files().path().toString()));
+  private void apply(Workshop here, Member member, Bay bay) {
+    Path file =
+        here.bays() instanceof HomeBays own ? own.home().clusterFile() : login.files().path();
+    List<String> arguments = new ArrayList<>(List.of("--cluster", file.toString()));
     if (yes) {
       arguments.add("--yes");
     }

@@ -59,17 +59,17 @@ final class ReplaceDiskCommand extends DiskCommand {
 
   private static void checkDispensable(Workshop here, Bay bay, Path place, boolean works)
       throws IOException {
-    here.bays().checkClosable(bay);
     boolean irreplaceable = here.ringsOf(bay).hasSingleReplicas() && isDevice(bay);
     if (works || irreplaceable) {
       throw new UserMistake(
           "%1$s %2$s. To move its data: martlet disk add %3$s, then martlet disk remove %1$s. To give it up, first: martlet disk close %1$s, and unmount it"
               .formatted(bay.name(), works ? "works" : "has the only replica of its data", place));
     }
+    here.bays().vacate(bay, here);
   }
 
   private static UserMistake stillThere(Workshop here, Bay bay) throws IOException {
-    here.bays().checkClosable(bay);
+    here.bays().vacate(bay, here);
     here.servers().close(bay);
     return new UserMistake(
         "the old disk is still in %1$s. Unmount it, mount an empty one there, and run this again. If it is sound: martlet disk add %1$s"

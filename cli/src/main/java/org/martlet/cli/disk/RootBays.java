@@ -163,7 +163,7 @@ record RootBays(Path clusterFile, List<Service> services) implements Bays {
   }
 
   @Override
-  public void checkClosable(Bay bay) {}
+  public void vacate(Bay bay, Workshop here) {}
 
   @Override
   public String forget(Bay bay) {

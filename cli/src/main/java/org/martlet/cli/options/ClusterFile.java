@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +33,8 @@ public final class ClusterFile {
       })
   private @Nullable Path file;
 
+  private boolean isChosen;
+
   @Mixin private HomeOption homes = new HomeOption();
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -44,7 +48,11 @@ public final class ClusterFile {
           homes.given().isPresent()
               ? homes.existing().clusterFile()
               : likeliest(EMBEDDED, homes.find(), INSTALLED, spec.commandLine().getErr());
+    } else if (!isChosen && file.endsWith(DeviceIdentity.HOME + "/etc/cluster.toml")) {
+      // A change of a copy would be lost.
+      file = HomeCopies.original(new Home(file.resolveSibling(".."))).clusterFile();
     }
+    isChosen = true;
     return file;
   }
 

@@ -31,6 +31,7 @@ import tools.jackson.databind.node.StringNode;
 ///
 /// Threads: one.
 public final class ConfigTable {
+  private static final String HOME_ON_DISK = "/martlet-home/";
   private static final String FILE = "_file";
 
   private final ConfigReading reading;
@@ -171,12 +172,12 @@ public final class ConfigTable {
 
   /// A path, as written in the file: a relative one starts at the working directory.
   public Path path(String key, Path byDefault) {
-    return value(key, byDefault, Values::path, path -> Values.quoted(path.toString()));
+    return value(key, byDefault, this::pathInHome, path -> Values.quoted(path.toString()));
   }
 
   public Path requiredPath(String key) {
     return required(
-        key, askPath(key), Path.of(""), Values::path, path -> Values.quoted(path.toString()));
+        key, askPath(key), Path.of(""), this::pathInHome, path -> Values.quoted(path.toString()));
   }
 
   /// A required path. A relative one starts at the directory of the configuration file.
@@ -185,7 +186,18 @@ public final class ConfigTable {
   }
 
   public Optional<Path> optionalPath(String key) {
-    return optional(key, askPath(key), Values::path, path -> Values.quoted(path.toString()));
+    return optional(key, askPath(key), this::pathInHome, path -> Values.quoted(path.toString()));
+  }
+
+  /// In a file of a home on a disk, a path into such a home means the file's own home. So a copy
+  /// does not depend on the disk of its original.
+  private Path pathInHome(JsonNode text) {
+    Path path = Values.path(text);
+    int own = reading.source.lastIndexOf(HOME_ON_DISK);
+    int named = path.toString().lastIndexOf(HOME_ON_DISK);
+    return own < 0 || named < 0 || !path.isAbsolute()
+        ? path
+        : Path.of(reading.source.substring(0, own) + path.toString().substring(named));
   }
 
   /// One of the constants of an enum, written in lower case with `-` for `_`.

@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.control.api.ClusterChanges;
 import org.martlet.control.api.ClusterFacts;
 import org.martlet.control.cluster.Cluster;
@@ -81,7 +82,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
   public Machines machines() {
     return new Machines(
         installation.kind().name(),
-        cluster.file().toString(),
+        DirectoryLink.resolvedIn(cluster.file().toString()),
         installation.builders().map(Path::toString),
         // First, so that a change that is done never comes with the record before it.
         cluster.progress().latest(Instant.now()),

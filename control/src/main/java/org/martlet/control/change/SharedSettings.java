@@ -18,6 +18,7 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.json.Json;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Layout;
@@ -212,7 +213,7 @@ public final class SharedSettings {
                 new UserMistake(
                     "only machines of martlet serve and martlet cluster share their settings:"
                         + " edit the files beside "
-                        + cluster.file()));
+                        + DirectoryLink.resolvedIn(cluster.file().toString())));
   }
 
   private static List<Endpoint> servers(Layout layout) {

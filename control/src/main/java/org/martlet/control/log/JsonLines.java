@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Locale;
 import java.util.Set;
 import org.martlet.common.json.Json;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.LogFields;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -44,7 +45,8 @@ final class JsonLines extends EncoderBase<ILoggingEvent> {
       out.writeStringProperty("level", event.getLevel().toString().toLowerCase(Locale.ROOT));
       out.writeStringProperty("thread", event.getThreadName());
       out.writeStringProperty("logger", event.getLoggerName());
-      out.writeStringProperty("message", event.getFormattedMessage());
+      out.writeStringProperty(
+          "message", DirectoryLink.resolvedIn(String.valueOf(event.getFormattedMessage())));
       if (event.getThrowableProxy() != null) {
         out.writeStringProperty("error", ThrowableProxyUtil.asString(event.getThrowableProxy()));
       }

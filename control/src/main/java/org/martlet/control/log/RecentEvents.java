@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.LogFields;
 import org.martlet.control.log.LogEvent.Seen;
 
@@ -40,7 +41,12 @@ final class RecentEvents extends UnsynchronizedAppenderBase<ILoggingEvent> {
       String error = error(event.getThrowableProxy());
       note(
           warnings,
-          event(event, level, shortened(event.getFormattedMessage()), error, arguments),
+          event(
+              event,
+              level,
+              shortened(DirectoryLink.resolvedIn(String.valueOf(event.getFormattedMessage()))),
+              error,
+              arguments),
           event.getInstant());
     } else if (arguments != null
         && arguments.length == 1

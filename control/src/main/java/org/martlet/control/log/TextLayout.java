@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.LogFields;
 import org.martlet.common.runtime.SecondText;
 
@@ -66,7 +67,7 @@ final class TextLayout extends LayoutBase<ILoggingEvent> {
             && arguments.length == 1
             && arguments[0] instanceof LogFields request
         ? request.toString()
-        : event.getFormattedMessage();
+        : DirectoryLink.resolvedIn(String.valueOf(event.getFormattedMessage()));
   }
 
   /// Shows characters that are not printable as `\xNN`. Only our own lines begin at the margin.

@@ -48,6 +48,9 @@ public final class Home {
   /// The directory for damaged files, and for those with a secret that their successor lacks.
   static final String REPLACED = "replaced";
 
+  /// The directory for the checksums of changes by Martlet that would look like damage.
+  static final String WRITTEN = "written";
+
   private static final Logger LOG = LoggerFactory.getLogger(Home.class);
   private static final int MAX_FILE_BYTES = 1 << 20;
   private static final String HEAD =
@@ -56,7 +59,7 @@ public final class Home {
       # in new ones; to change a managed line, remove its mark. See docs/reference/configuration.md.
       """;
 
-  private final Path root;
+  private volatile Path root;
   private @Nullable FileChannel serving;
 
   public Home(Path root) {
@@ -340,7 +343,18 @@ public final class Home {
   /// Gives everything in the home to the owner of its directory. Call this after writing there by
   /// other means than [#write].
   public void ownAll() throws IOException {
-    for (Path path : contents()) {
+    List<Path> all = contents();
+    for (Path part :
+        List.of(
+            spare().root,
+            HomeChecksums.file(this),
+            root.resolve(REPLACED),
+            root.resolve(WRITTEN))) {
+      if (Files.exists(part)) {
+        collect(part, all);
+      }
+    }
+    for (Path path : all) {
       if (!Files.isSymbolicLink(path)) {
         own(path);
       }
@@ -413,6 +427,25 @@ public final class Home {
       throw new UserMistake("another martlet serve is using " + root);
     }
     serving = lock;
+  }
+
+  /// Goes on in another home of the same machine, and takes over its lock.
+  public synchronized void moveTo(Home successor) {
+    release();
+    root = successor.root;
+    serving = successor.serving;
+  }
+
+  /// Gives up what [#serve] has taken.
+  public synchronized void release() {
+    try {
+      if (serving != null) {
+        serving.close();
+      }
+    } catch (IOException e) {
+      LOG.debug("a dead disk fails to close the lock of {}", root, e);
+    }
+    serving = null;
   }
 
   /// Whether a server runs with this home.

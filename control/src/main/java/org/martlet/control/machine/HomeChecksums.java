@@ -70,7 +70,7 @@ public record HomeChecksums(
     }
   }
 
-  private static Path file(Home place) {
+  static Path file(Home place) {
     return place.root().resolve("checksums");
   }
 

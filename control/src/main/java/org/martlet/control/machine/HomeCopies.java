@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
 /// Master keys must not lie beside what they encrypt, so they are copied only from a home that is
 /// on a disk itself, and would be lost with it. An update removes none.
 public final class HomeCopies {
+  /// A signed POST to this path of the object server makes a machine go on with a copy.
+  public static final String MOVE_PATH = "/home.move";
+
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
   private static final String MARK = "copy-of";
 

@@ -89,7 +89,7 @@ record HomeFile(Home home, String name) {
   }
 
   private HomeFile announcement() {
-    return new HomeFile(home, "written/" + path().getFileName());
+    return new HomeFile(home, Home.WRITTEN + "/" + path().getFileName());
   }
 
   void setTime(FileTime time) throws IOException {

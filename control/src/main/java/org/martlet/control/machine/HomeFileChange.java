@@ -28,7 +28,7 @@ record HomeFileChange(String name, String before, String after) {
               + "|etc/(cluster|\\w+-server)\\.toml");
 
   /// Files that may be missing, but whose content matters.
-  private static final Pattern OPTIONAL = Pattern.compile("etc/[^/]*\\.(toml|json)|tls/.*");
+  private static final Pattern OPTIONAL = Pattern.compile("etc/[^/]*\\.(toml|json)|(tls|keys)/.*");
 
   /// Files that only Martlet writes.
   private static final Pattern GENERATED = Pattern.compile("rings/.*|.*\\.(json|pem|key)");
@@ -177,7 +177,7 @@ record HomeFileChange(String name, String before, String after) {
   }
 
   private List<String> values(String text) {
-    Pattern pattern = RANDOM.get(name);
+    Pattern pattern = RANDOM.get(name.startsWith("keys/") ? Home.KEY_FILE : name);
     return pattern == null
         ? List.of()
         : pattern.matcher(text).results().map(MatchResult::group).toList();

@@ -279,7 +279,7 @@ public final class HomeRepair {
   /// Gives a directory the accepted files. `machine.json` comes last, so that a part of a home is
   /// not taken for one. No master key is removed.
   ///
-  /// @param keeper gets the files whose secrets would vanish
+  /// @param keeper gets the files whose secrets or settings would vanish
   void copyTo(Home place, Home keeper, Predicate<String> isWanted) throws IOException {
     List<String> names =
         known.files().keySet().stream()
@@ -292,7 +292,12 @@ public final class HomeRepair {
     for (String name : names(place).toList()) {
       boolean mayBeLastCopy = name.startsWith("keys/") || HomeFileChange.isRequired(name);
       if (!known.files().containsKey(name) && !mayBeLastCopy) {
-        Files.delete(place.root().resolve(name));
+        HomeFile gone = new HomeFile(place, name);
+        Optional<Content> last = name.matches("(etc|tls)/.*") ? gone.read() : Optional.empty();
+        if (last.isPresent()) {
+          gone.keep(last.get(), keeper);
+        }
+        Files.delete(gone.path());
       }
     }
     known.storeIn(place);

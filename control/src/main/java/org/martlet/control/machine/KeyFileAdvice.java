@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.keymanager.KeyManagerConfig;
 import org.martlet.storageservice.scope.EncryptionConfig;
 
@@ -14,7 +15,8 @@ public final class KeyFileAdvice {
   /// The file that has the cluster's master key; empty if no file has it.
   public static Optional<Path> fileOf(EncryptionConfig config) {
     return config.managers().get(config.key().manager()) instanceof KeyManagerConfig.File file
-        ? Optional.of(file.path().toAbsolutePath().normalize())
+        ? Optional.of(
+            Path.of(DirectoryLink.resolvedIn(file.path().toAbsolutePath().normalize().toString())))
         : Optional.empty();
   }
 

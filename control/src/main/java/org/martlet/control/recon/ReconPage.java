@@ -22,6 +22,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.SwiftRecon;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.Version;
 import org.martlet.common.runtime.WitnessedClock;
 import org.martlet.control.layout.LayoutFormat;
@@ -120,7 +121,11 @@ public final class ReconPage {
   /// The MD5s of the files from which the present rings were read.
   private Map<String, String> ringSums() {
     Map<String, String> sums = new LinkedHashMap<>();
-    context.rings().forEach((name, ring) -> sums.put(ring.file().toString(), ring.loaded().md5()));
+    context
+        .rings()
+        .forEach(
+            (name, ring) ->
+                sums.put(DirectoryLink.resolvedIn(ring.file().toString()), ring.loaded().md5()));
     return sums;
   }
 

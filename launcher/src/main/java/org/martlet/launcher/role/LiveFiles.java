@@ -23,6 +23,7 @@ import org.martlet.common.config.ConfigRole;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.LoadedConfig;
 import org.martlet.common.config.SharedKeys;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,7 +110,7 @@ public final class LiveFiles {
       loaded = next;
       LOG.info("{} was read again: {}", file, summary(live, later));
       audit.record(
-          AuditEntry.change("config:Reload", file.toString())
+          AuditEntry.change("config:Reload", DirectoryLink.resolvedIn(file.toString()))
               .detail("changed", summary(live, later)));
     }
 

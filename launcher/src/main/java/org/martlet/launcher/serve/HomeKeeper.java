@@ -138,7 +138,12 @@ final class HomeKeeper implements AutoCloseable {
     }
   }
 
-  private interface Step {
+  /// Runs a step between two rounds.
+  synchronized void pausedFor(Step step) throws IOException {
+    step.run();
+  }
+
+  interface Step {
     void run() throws IOException;
   }
 

@@ -24,6 +24,7 @@ import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.server.ServerTimeouts;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.runtime.Chores;
+import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.common.runtime.Failures;
 import org.martlet.common.runtime.Readiness;
 import org.martlet.common.runtime.WitnessedClock;
@@ -100,12 +101,24 @@ public final class MachineServer {
       throw new UserMistake(Failures.inWords(e), e);
     }
     unread(home).forEach(warning -> LOG.warn("{}", warning));
-    ServerProcess process = process(home).brief();
-    (verbose.isOn() ? process : process.quietBut(FirstUserWork.class))
-        .auditedIn(home.audit())
-        .serve(
-            (cluster, runtime, running) ->
-                start(new Context(home, cluster, runtime, running), user, out));
+    Optional<DirectoryLink> link = HomeFailover.linkFor(home);
+    ServerProcess process = process(linked(home, link)).brief();
+    try {
+      (verbose.isOn() ? process : process.quietBut(FirstUserWork.class))
+          .auditedIn(linked(home, link).audit())
+          .serve(
+              (cluster, runtime, running) ->
+                  start(new Context(home, cluster, runtime, running), link, user, out));
+    } catch (UserMistake e) {
+      throw link.isEmpty()
+          ? e
+          : new UserMistake(DirectoryLink.resolvedIn(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  /// The home by the path that the servers keep, which stays right when the home moves.
+  private static Home linked(Home home, Optional<DirectoryLink> link) {
+    return link.map(DirectoryLink::path).map(HomeCopies::on).orElse(home);
   }
 
   /// Starts the same servers in a process whose log and signals belong to the caller.
@@ -125,7 +138,10 @@ public final class MachineServer {
             (cluster, runtime, parts) -> {
               made.complete(new Context(home, cluster, runtime, parts));
               return start(
-                  made.join(), FirstUser.read(variables), new PrintWriter(Writer.nullWriter()));
+                  made.join(),
+                  Optional.empty(),
+                  FirstUser.read(variables),
+                  new PrintWriter(Writer.nullWriter()));
             });
     return made.join();
   }
@@ -238,10 +254,14 @@ public final class MachineServer {
   }
 
   /// @return what to do when the servers are ready
-  private Runnable start(Context context, FirstUser user, PrintWriter out) throws IOException {
+  private Runnable start(
+      Context context, Optional<DirectoryLink> link, FirstUser user, PrintWriter out)
+      throws IOException {
     Home home = context.home();
     Chores chores = context.runtime().clock().chores();
-    context.running().add("copies of the home", HomeKeeper.start(home, chores));
+    Home linked = linked(home, link);
+    HomeKeeper keeper = context.running().add("copies of the home", HomeKeeper.start(home, chores));
+    link.ifPresent(disk -> HomeFailover.start(context, disk, keeper));
     context.running().add("records on the disks", RecordKeeper.start(home, chores));
     for (MachineService service : services) {
       context.runtime().mount(behind -> service.before(behind, context));
@@ -251,19 +271,19 @@ public final class MachineServer {
             new ClusterValuesCopy(home, process(home)), context.cluster(), context.runtime());
     context.runtime().mount(settings::before);
     StorageNode.startBesideProxy(
-        home.etc(), context.cluster(), context.runtime(), context.running());
+        linked.etc(), context.cluster(), context.runtime(), context.running());
     CompletableFuture<FirstUserWork> begun = new CompletableFuture<>();
     ProxyService.Started proxy =
         ProxyService.start(
-            home.file(ConfigRole.PROXY_SERVER),
+            linked.file(ConfigRole.PROXY_SERVER),
             new StartGate(request -> begun.isDone() && begun.join().admits(request)),
             context.cluster(),
             context.runtime(),
             context.running());
     context.running().giveGraceIf(() -> mayHaveSuccessor(context, proxy.config().listen()));
     settings.start();
-    showClusterCertificate(context, proxy);
-    String console = wish.isOn() ? startConsole(context, proxy) : "off";
+    showClusterCertificate(context, linked, proxy);
+    String console = wish.isOn() ? startConsole(context, linked, proxy) : "off";
     for (MachineService service : services) {
       service.start(context);
     }
@@ -330,9 +350,8 @@ public final class MachineServer {
 
   /// A certificate of the operator's is for the names that clients use. At the machine's address,
   /// other machines and commands expect the cluster's.
-  private static void showClusterCertificate(Context context, ProxyService.Started proxy)
+  private static void showClusterCertificate(Context context, Home home, ProxyService.Started proxy)
       throws IOException {
-    Home home = context.home();
     Optional<TlsFiles> own = proxy.config().tls().server().files();
     if (home.hasAuthority() && own.isPresent() && !own.get().equals(home.certificate())) {
       ServerTlsConfig inner =
@@ -348,12 +367,13 @@ public final class MachineServer {
   }
 
   /// @return its URL
-  private String startConsole(Context context, ProxyService.Started proxy) throws IOException {
+  private String startConsole(Context context, Home home, ProxyService.Started proxy)
+      throws IOException {
     ConsoleConfig config = proxy.config().console();
-    Network network = context.home().machine().network();
+    Network network = home.machine().network();
     Optional<ServerTls> tls = proxy.tls();
     if (tls.isEmpty() && config.needsTls()) {
-      TlsFiles files = context.home().certificateForBrowsers(context.runtime().clock());
+      TlsFiles files = home.certificateForBrowsers(context.runtime().clock());
       tls = context.runtime().certificates().open(ServerTlsConfig.with(files));
     }
     ConsoleService console =

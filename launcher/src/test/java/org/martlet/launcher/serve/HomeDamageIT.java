@@ -374,6 +374,24 @@ class HomeDamageIT {
     assertThat(previous).hasBinaryContent(ring);
   }
 
+  @Test
+  void theCopiesOfAFileThatVanishesAreSetAside() throws Exception {
+    found(2, true);
+    Path own = Files.writeString(home.tls().resolve("own.key"), "the key of a certificate");
+    Path more = home.keys().resolve("more-keys");
+    KeyFile.create(more);
+    String keys = Files.readString(more);
+    start();
+
+    Files.delete(own);
+    Files.delete(more);
+    KeyFile.create(more);
+    start();
+
+    assertThat(filesWith("the key of a certificate")).hasSize(2);
+    assertThat(filesWith(keys)).hasSize(2);
+  }
+
   private Path given(Path named) {
     return new Homes(Optional.of(named), root).given().orElseThrow().root();
   }
