@@ -17,6 +17,7 @@ import { json } from '../page/json.js';
  * @property {boolean} [ended]
  * @property {boolean} [disabled]
  * @property {boolean} [user_disabled]
+ * @property {boolean} [unreadable]
  *
  * @typedef {Key & {secret_access_key: string}} NewKey
  * @typedef {{keys: Key[], next?: string, max_life_seconds?: number}} Page

@@ -32,6 +32,7 @@ export function KeyTable({ keys, withUsers, turn, revoke }) {
       <th>Last use</th><th><span class="unseen">Actions</span></th></tr></thead>
     <tbody>${sorted.map(key => html`<tr key=${key.access_key_id}>
       <th scope="row"><div>${shown(key.description)}</div><span class="mono">${key.access_key_id}</span>
+        ${key.unreadable && html`<div class="wrong">no sealing key opens it</div>`}
         ${(key.disabled || key.user_disabled)
           && html`<div class="wrong">${key.disabled ? 'disabled' : 'its user is disabled'}</div>`}</th>
       ${withUsers && html`<td data-name="User">${shown(key.user)}</td>`}

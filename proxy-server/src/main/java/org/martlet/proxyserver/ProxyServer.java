@@ -59,6 +59,7 @@ import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
+import org.martlet.storageservice.seal.SealCheck;
 import org.martlet.storageservice.wiring.ClusterSettings;
 import org.martlet.storageservice.wiring.StorageService;
 import org.slf4j.Logger;
@@ -348,6 +349,11 @@ public final class ProxyServer implements AutoCloseable {
   /// How this proxy's keys are; does not block.
   public KeyWatch.Report keyReport() {
     return services.encryption().map(keys -> keys.watch().report()).orElse(KeyWatch.Report.OFF);
+  }
+
+  /// Reads the sealed entries of each kind, by its name in messages.
+  public Map<String, SealCheck.Source> sealedEntries() {
+    return new SealedEntries(access.stored(), services).sources();
   }
 
   /// A container for the cluster's own objects, beside those of its users and keys.

@@ -64,6 +64,9 @@ final class KeysListCommand extends LoginCommand {
 
   private static String rights(Listed listed) {
     KeyInfo key = listed.key();
+    if (listed.unreadable()) {
+      return "nothing, no sealing key opens it";
+    }
     if (listed.ended()) {
       return "nothing";
     }

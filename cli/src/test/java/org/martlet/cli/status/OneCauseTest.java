@@ -177,7 +177,8 @@ class OneCauseTest {
             Map.of(),
             Map.of(),
             Damage.NONE,
-            MachineSettings.NONE);
+            MachineSettings.NONE,
+            Map.of());
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
   }
 

@@ -155,7 +155,8 @@ final class WarningsTest {
                       Map.of(),
                       Map.of(),
                       Damage.NONE,
-                      MachineSettings.NONE),
+                      MachineSettings.NONE,
+                      Map.of()),
                   HealthConfig.DEFAULT,
                   NOW)
               .added();

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.Version;
 import org.martlet.storageservice.keystore.KeyWatch;
+import org.martlet.storageservice.seal.SealCheck;
 
 /// Tells operators how a proxy is: `GET /recon/martlet/proxy`, signed with the cluster's secret,
 /// because everybody can reach the port of a proxy.
@@ -30,6 +32,7 @@ public final class ProxyPage {
   private final ReconContext.Instance instance;
   private final MeterRegistry registry;
   private final Supplier<Optional<KeyWatch.Report>> keys;
+  private final Supplier<CompletableFuture<List<SealCheck.Finding>>> seals;
   private final BackendSignature signature;
   private final InstantSource clock;
 
@@ -38,6 +41,7 @@ public final class ProxyPage {
   /// @param continued when the proxy last went on without a majority; null if it has not
   /// @param encryption null while it starts, and from older releases
   /// @param generation see [Version]; 0 from older releases
+  /// @param unreadable the stored credentials that it cannot unseal
   public record Report(
       String instance,
       String version,
@@ -47,6 +51,7 @@ public final class ProxyPage {
       boolean majorities,
       @Nullable Instant continued,
       KeyWatch.@Nullable Report encryption,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty List<SealCheck.Finding> unreadable,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int generation) {}
 
   /// @param registry with the proxy's requests
@@ -55,11 +60,13 @@ public final class ProxyPage {
       ReconContext.Instance instance,
       MeterRegistry registry,
       Supplier<Optional<KeyWatch.Report>> keys,
+      Supplier<CompletableFuture<List<SealCheck.Finding>>> seals,
       BackendSignature signature,
       InstantSource clock) {
     this.instance = instance;
     this.registry = registry;
     this.keys = keys;
+    this.seals = seals;
     this.signature = signature;
     this.clock = clock;
   }
@@ -77,7 +84,7 @@ public final class ProxyPage {
       }
       try {
         signature.check(server);
-        return CompletableFuture.completedFuture(answer());
+        return seals.get().thenApply(this::answer);
       } catch (Refused refused) {
         return CompletableFuture.completedFuture(refused.response());
       }
@@ -89,7 +96,7 @@ public final class ProxyPage {
     return last != null && last.value() > 0 ? Instant.ofEpochSecond((long) last.value()) : null;
   }
 
-  private Response answer() {
+  private Response answer(List<SealCheck.Finding> unreadable) {
     return Response.json(
         new Report(
             instance.id().toString(),
@@ -100,6 +107,7 @@ public final class ProxyPage {
             true,
             continued(),
             keys.get().orElse(null),
+            unreadable,
             Version.GENERATION));
   }
 }

@@ -25,6 +25,7 @@ import org.martlet.control.settings.MachineSettings;
 import org.martlet.control.settings.SettingsReport;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
+import org.martlet.storageservice.seal.SealCheck;
 
 /// Collects the [Clues] from the answers of a survey.
 record ClueReading(Survey survey, Cluster cluster) {
@@ -47,7 +48,8 @@ record ClueReading(Survey survey, Cluster cluster) {
         keptParts(),
         leaps(),
         damage,
-        settings());
+        settings(),
+        seals());
   }
 
   private MachineSettings settings() {
@@ -163,6 +165,19 @@ record ClueReading(Survey survey, Cluster cluster) {
             (question, reply) -> {
               if (reply.message() instanceof ProxyPage.Report told && told.encryption() != null) {
                 found.put(question.server().toString(), told.encryption());
+              }
+            });
+    return found;
+  }
+
+  private Map<String, List<SealCheck.Finding>> seals() {
+    Map<String, List<SealCheck.Finding>> found = new TreeMap<>();
+    survey
+        .answers()
+        .forEach(
+            (question, reply) -> {
+              if (reply.message() instanceof ProxyPage.Report told && told.unreadable() != null) {
+                found.put(question.server().toString(), told.unreadable());
               }
             });
     return found;

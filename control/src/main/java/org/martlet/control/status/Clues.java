@@ -10,6 +10,7 @@ import org.martlet.control.recon.NodeReport;
 import org.martlet.control.settings.MachineSettings;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.keystore.KeyWatch;
+import org.martlet.storageservice.seal.SealCheck;
 
 /// What a survey has learnt beyond the figures of a [ClusterStatus]. It tells causes apart.
 ///
@@ -24,6 +25,7 @@ import org.martlet.storageservice.keystore.KeyWatch;
 /// @param keptParts by the address of a process
 /// @param leaps how far the clocks in doubt are ahead of the expected time, by machine
 /// @param settings of the machines that tell them
+/// @param seals what each proxy cannot unseal, by its address
 public record Clues(
     List<Silence> silences,
     Map<String, Barrier> barriers,
@@ -38,7 +40,8 @@ public record Clues(
     Map<String, ReplicationReport.KeptParts> keptParts,
     Map<String, Duration> leaps,
     Damage damage,
-    MachineSettings settings) {
+    MachineSettings settings,
+    Map<String, List<SealCheck.Finding>> seals) {
 
   /// Information that a server fails to give although it answers other requests.
   ///

@@ -91,6 +91,9 @@ public enum Problem {
   ENCRYPTION_DIFFERS,
   MASTER_KEYS_DIFFER,
 
+  // Credentials
+  CREDENTIALS_UNREADABLE,
+
   // Settings
   SETTINGS_REFUSED,
   SETTINGS_DIFFER,

@@ -41,6 +41,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     keptParts(found);
     new ErasureWarnings(status, clues.remedies(), found).find();
     new KeyWarnings(clues.keys(), found).find();
+    new SealWarnings(clues.seals(), found).find();
     new SettingWarnings(clues.settings(), found).find();
     if (!found.isHindered()) {
       services(found);

@@ -196,7 +196,8 @@ final class ErasureStatusTest {
             Map.of(),
             Map.of(),
             Damage.NONE,
-            MachineSettings.NONE);
+            MachineSettings.NONE,
+            Map.of());
     assertThat(problems(read()))
         .singleElement()
         .asString()

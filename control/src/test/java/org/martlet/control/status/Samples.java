@@ -26,7 +26,8 @@ public final class Samples {
           Map.of(),
           Map.of(),
           Damage.NONE,
-          MachineSettings.NONE);
+          MachineSettings.NONE,
+          Map.of());
 
   private Samples() {}
 

@@ -47,6 +47,7 @@ import org.martlet.replicator.run.ReplicatorConfig;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.object.VersionExpiry;
 import org.martlet.storageservice.scope.EncryptionConfig;
+import org.martlet.storageservice.seal.SealCheck;
 import org.martlet.storageservice.wiring.ClusterSettings;
 import org.martlet.storageservice.wiring.ServiceEnvironment;
 import org.martlet.storageservice.wiring.ServiceSettings;
@@ -67,7 +68,8 @@ public final class ProxyService {
       Optional<ServerTls> tls,
       ControlPlane control,
       StartGate gate,
-      ConsoleLink console) {}
+      ConsoleLink console,
+      SealCheck seals) {}
 
   /// Starts a proxy and its port for metrics from a file, and follows changes of the file.
   public static Started start(
@@ -112,10 +114,22 @@ public final class ProxyService {
             new AccountNames(config.tempAuth().accountPrefixes()),
             (container, maxBytes) -> started.join().ownObjects(container, maxBytes));
     ConsoleLink console = new ConsoleLink();
-    ProxyServer proxy = serve(config, tls, cluster, runtime, control, started, gate, console);
+    SealCheck seals =
+        new SealCheck(
+            () -> started.join().sealedEntries(),
+            cluster.sealingKeys(),
+            Ticker.systemTicker(),
+            Thread::startVirtualThread);
+    Parts parts = new Parts(control, gate, console, seals);
+    ProxyServer proxy = serve(config, tls, cluster, runtime, parts, started);
     running.addPublic("proxy-server", proxy, proxy.ports());
-    return new Started(config, proxy, tls, running.add("control plane", control), gate, console);
+    return new Started(
+        config, proxy, tls, running.add("control plane", control), gate, console, seals);
   }
+
+  /// The parts of a proxy that are made before it.
+  private record Parts(
+      ClusterFacts control, StartGate gate, ConsoleLink console, SealCheck seals) {}
 
   /// Starts to serve clients.
   ///
@@ -126,10 +140,8 @@ public final class ProxyService {
       Optional<ServerTls> tls,
       Cluster cluster,
       SharedRuntime runtime,
-      ClusterFacts control,
-      CompletableFuture<ProxyServer> started,
-      StartGate gate,
-      ConsoleLink console)
+      Parts parts,
+      CompletableFuture<ProxyServer> started)
       throws IOException {
     TraceQueues traces = new TraceQueues(Ticker.systemTicker());
     runtime.tracePage().serve(traces);
@@ -150,7 +162,7 @@ public final class ProxyService {
                 new ClusterSearch(cluster, runtime.client(), runtime.auditPage()),
                 traces,
                 new ClusterTracer(cluster, proxies, List.of(), Optional.of(traces)),
-                control,
+                parts.control(),
                 ProcessAudit.hostName(),
                 Version.text(),
                 requests ->
@@ -162,9 +174,10 @@ public final class ProxyService {
                 front(
                     cluster,
                     runtime,
-                    () -> Optional.ofNullable(started.getNow(null)).map(ProxyServer::keyReport)),
-                gate,
-                console));
+                    () -> Optional.ofNullable(started.getNow(null)).map(ProxyServer::keyReport),
+                    parts.seals()),
+                parts.gate(),
+                parts.console()));
     started.complete(proxy);
     runtime.layout().storedIn(proxy::ownObjects);
     Map<String, StoredJobs> jobs = new HashMap<>(proxy.jobs());
@@ -245,7 +258,10 @@ public final class ProxyService {
 
   /// Proxies accept rings, and tell how they are, only if requests are signed.
   private static UnaryOperator<HttpHandler> front(
-      Cluster cluster, SharedRuntime runtime, Supplier<Optional<KeyWatch.Report>> keys) {
+      Cluster cluster,
+      SharedRuntime runtime,
+      Supplier<Optional<KeyWatch.Report>> keys,
+      SealCheck seals) {
 
     if (!cluster.signs()) {
       return runtime::front;
@@ -255,6 +271,7 @@ public final class ProxyService {
             runtime.instance(),
             runtime.metrics().registry(),
             keys,
+            seals::findings,
             cluster.signature(runtime.clock()),
             runtime.clock());
     return api ->

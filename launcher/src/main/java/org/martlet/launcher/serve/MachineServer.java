@@ -305,6 +305,8 @@ public final class MachineServer {
     return () -> {
       welcome(context.runtime().readiness(), banner, out);
       work.welcomed();
+      // The first status after a restore must already know what the restore has lost.
+      var _ = proxy.seals().findings();
     };
   }
 

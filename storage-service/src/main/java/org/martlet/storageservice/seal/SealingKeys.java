@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -26,6 +27,7 @@ public final class SealingKeys {
   private static final int TAG = 16;
   private static final String HMAC = "HmacSHA256";
 
+  private final AtomicLong revision = new AtomicLong();
   private volatile List<Pair> keys;
 
   /// The two keys that are derived from a configured one.
@@ -52,6 +54,12 @@ public final class SealingKeys {
   /// @param configured at least one
   public void change(List<byte[]> configured) {
     keys = pairs(configured);
+    revision.incrementAndGet();
+  }
+
+  /// Rises whenever the keys are replaced.
+  long revision() {
+    return revision.get();
   }
 
   private static List<Pair> pairs(List<byte[]> configured) {

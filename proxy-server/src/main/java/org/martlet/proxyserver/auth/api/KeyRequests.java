@@ -159,12 +159,14 @@ public record KeyRequests(KeyAdministration keys) {
       @OrEmpty @JsonInclude(Include.NON_EMPTY) String change) {}
 
   /// @param ended whether the session of its external user has
+  /// @param unreadable whether no sealing key opens its secret
   @JsonPropertyOrder("key")
   public record Listed(
       @JsonUnwrapped KeyInfo key,
       Optional<Instant> lastUsed,
       @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean ended,
-      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean userDisabled) {}
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean userDisabled,
+      @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean unreadable) {}
 
   /// @param maxPerUser earlier releases do not tell
   /// @param next empty on the last page
@@ -344,7 +346,11 @@ public record KeyRequests(KeyAdministration keys) {
 
   private static Listed listed(AccessKeys.State state) {
     return new Listed(
-        shown(state.key()), state.lastUse(), state.hasEnded(), state.isUserDisabled());
+        shown(state.key()),
+        state.lastUse(),
+        state.hasEnded(),
+        state.isUserDisabled(),
+        state.isUnreadable());
   }
 
   private static KeyInfo shown(AccessKey key) {

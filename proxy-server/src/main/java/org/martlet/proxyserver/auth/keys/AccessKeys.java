@@ -26,6 +26,7 @@ import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.seal.SealCheck;
 import org.martlet.storageservice.seal.SealingKeys;
 
 /// Makes, imports, lists, disables and revokes access keys, and finds the key that signed a
@@ -503,12 +504,24 @@ public final class AccessKeys implements Authenticator {
         page.last());
   }
 
+  /// Tells of a page of all keys whether a sealing key opens them.
+  public SealCheck.Page seals(String after, int limit) throws InterruptedException {
+    SmallObjects.Page<Opened> page = store.list("", after, limit);
+    return SealCheck.Page.of(
+        page.found(), one -> one.key().id(), one -> one.secret().isPresent(), page.last());
+  }
+
   /// What has become of a key.
   ///
   /// @param lastUse empty if none is recorded
   /// @param hasEnded whether the session of its external user has
+  /// @param isUnreadable whether no sealing key opens its secret, so that it signs nothing
   public record State(
-      AccessKey key, Optional<Instant> lastUse, boolean hasEnded, boolean isUserDisabled) {}
+      AccessKey key,
+      Optional<Instant> lastUse,
+      boolean hasEnded,
+      boolean isUserDisabled,
+      boolean isUnreadable) {}
 
   public List<State> states(Page page) throws InterruptedException {
     return FewAtOnce.found(page.keys(), KeyStore.AT_ONCE, key -> Optional.of(state(key)));
@@ -520,7 +533,8 @@ public final class AccessKeys implements Authenticator {
         key,
         store.lastUse(key),
         key.session().isPresent() && user.isEmpty(),
-        user.filter(KnownUser::isDisabled).isPresent());
+        user.filter(KnownUser::isDisabled).isPresent(),
+        store.find(key.id()).filter(found -> found.secret().isEmpty()).isPresent());
   }
 
   /// Disables or enables a key, and returns when all proxies follow. To enable a key takes the

@@ -3,6 +3,7 @@ package org.martlet.proxyserver.auth.policy;
 import com.google.common.util.concurrent.Striped;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,7 @@ import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.rights.OwnUsers;
+import org.martlet.storageservice.seal.SealCheck;
 import org.martlet.storageservice.seal.SealingKeys;
 
 /// The identity policies that the cluster stores, one object for each account: finds those of a
@@ -135,6 +137,23 @@ public final class IdentityPolicies {
   /// The groups that an account lists a user in; none if its entry is damaged.
   public Set<String> groupsOf(String account, String login) {
     return cached(account).policies().map(all -> all.groupsOf(login)).orElse(Set.of());
+  }
+
+  /// Tells of a page of all accounts with policies whether a sealing key opens them.
+  public SealCheck.Page seals(String after, int limit) throws InterruptedException {
+    SmallObjects.Page<Map.Entry<String, Boolean>> page =
+        objects.page(
+            "",
+            after,
+            limit,
+            name -> {
+              String account = PercentCoding.decodeLeniently(name);
+              // Other names are those of disabled groups, which are not sealed.
+              Optional<Opened> stored =
+                  name.contains("/") ? Optional.empty() : entry(account).read();
+              return stored.map(one -> Map.entry(account, one.policies().isPresent()));
+            });
+    return SealCheck.Page.of(page.found(), Map.Entry::getKey, Map.Entry::getValue, page.last());
   }
 
   private Opened cached(String account) {
