@@ -12,7 +12,7 @@ import org.martlet.common.config.ConfigFiles;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.control.machine.Home;
-import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.Homes;
 import org.martlet.control.operator.UserMistake;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,7 +50,11 @@ public final class ClusterFile {
               : likeliest(EMBEDDED, homes.find(), INSTALLED, spec.commandLine().getErr());
     } else if (!isChosen && file.endsWith(DeviceIdentity.HOME + "/etc/cluster.toml")) {
       // A change of a copy would be lost.
-      file = HomeCopies.original(new Home(file.resolveSibling(".."))).clusterFile();
+      file =
+          new Homes(Optional.of(file.resolveSibling("..")), Path.of("/"))
+              .given()
+              .orElseThrow()
+              .clusterFile();
     }
     isChosen = true;
     return file;

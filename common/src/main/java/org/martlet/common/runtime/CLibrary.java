@@ -49,6 +49,8 @@ public final class CLibrary {
       function("open", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
   private static final MethodHandle CLOSE =
       function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private static final MethodHandle DUP2 =
+      function("dup2", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
   private static final MethodHandle SYNC_FILE_RANGE =
       function(
           "sync_file_range",
@@ -141,6 +143,15 @@ public final class CLibrary {
   public static int close(int descriptor) {
     try {
       return (int) CLOSE.invokeExact(descriptor);
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  /// Makes the second descriptor stand for the file of the first.
+  static int duplicate(int from, int to) {
+    try {
+      return (int) DUP2.invokeExact(from, to);
     } catch (Throwable e) {
       throw unexpected(e);
     }

@@ -1,9 +1,6 @@
 package org.martlet.common.runtime;
 
 import java.io.IOException;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,26 +38,10 @@ public final class DirectoryLink {
   /// Points the link at another directory in one step, and lets go of the earlier one.
   public void pointAt(Path directory) throws IOException {
     int next = CLibrary.openForRead(directory);
-    int result = duplicate(next, descriptor);
+    int result = CLibrary.duplicate(next, descriptor);
     CLibrary.close(next);
     if (result < 0) {
       throw new IOException("cannot open " + directory);
-    }
-  }
-
-  @SuppressWarnings("restricted") // the servers have native access, for RocksDB and Netty
-  private static int duplicate(int from, int to) {
-    Linker linker = Linker.nativeLinker();
-    try {
-      return (int)
-          linker
-              .downcallHandle(
-                  linker.defaultLookup().findOrThrow("dup2"),
-                  FunctionDescriptor.of(
-                      ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT))
-              .invokeExact(from, to);
-    } catch (Throwable e) {
-      throw new IllegalStateException("functions of C throw nothing", e);
     }
   }
 

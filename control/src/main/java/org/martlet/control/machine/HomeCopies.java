@@ -67,7 +67,7 @@ public final class HomeCopies {
   }
 
   /// Whether a server could start from it, perhaps after its spare copy has mended it.
-  private static boolean isUsable(Home home) {
+  static boolean isUsable(Home home) {
     return home.isWhole() || home.spare().isWhole();
   }
 

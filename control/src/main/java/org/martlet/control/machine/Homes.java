@@ -112,8 +112,12 @@ public record Homes(Optional<Path> named, Path system) {
       Home newest = HomeCopies.newest(disks).orElse(onDisk);
       return Optional.of(HomeCopies.original(newest)).filter(HomeCopies::isOnDisk).orElse(newest);
     }
-    return HomeCopies.newest(List.of(disk))
-        .or(() -> HomeCopies.isThere(named) ? Optional.empty() : copyFor(disk))
+    Optional<Home> found = HomeCopies.newest(List.of(disk));
+    // A dead disk may still show the names of files that it cannot read.
+    return found
+        .filter(HomeCopies::isUsable)
+        .or(() -> found.isEmpty() && HomeCopies.isThere(named) ? Optional.empty() : copyFor(disk))
+        .or(() -> found)
         .map(HomeCopies::original)
         .orElse(named);
   }

@@ -68,7 +68,10 @@ class HomeDiskIT {
     disks.getFirst().image().cutPower();
     Waiting.await("the move", () -> machine.log().contains("the home is now"));
     assertThat(machine.client().get("/photos/cat").body()).isEqualTo(BODY);
-    assertThat(machine.attempt(new StatusCommand()).output()).contains("d1", "NOT healthy");
+    Waiting.await(
+        "the advice",
+        () ->
+            machine.attempt(new StatusCommand()).output().matches("(?s).*martlet disk \\w+ d1.*"));
     machine.must("config set read_only.allow_deletes true");
     assertThat(machine.must("config get read_only.allow_deletes")).contains("true");
     replace(disks.getFirst());

@@ -392,6 +392,17 @@ class HomeDamageIT {
     assertThat(filesWith(keys)).hasSize(2);
   }
 
+  @Test
+  void theNameOfAHomeOfWhichNothingCanBeReadStandsForACopy() throws Exception {
+    found(2, true);
+    for (Path file : filesWith("")) {
+      if (file.startsWith(home.root())) {
+        Files.write(file, new byte[8]);
+      }
+    }
+    assertThat(given(home.root())).isEqualTo(HomeCopies.on(disks.getLast()).root());
+  }
+
   private Path given(Path named) {
     return new Homes(Optional.of(named), root).given().orElseThrow().root();
   }
