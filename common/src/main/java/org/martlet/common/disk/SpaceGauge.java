@@ -45,6 +45,7 @@ public final class SpaceGauge {
 
   /// @param takenAt the time of the ticker
   /// @param reserve with `hard`: in bytes
+  /// @param databases see [#leaveToDatabases]
   /// @param isExhausted whether a write has found no space since
   /// @param space null before the first measure
   /// @param fast of the drive with the device's database, if that is another one
@@ -52,15 +53,16 @@ public final class SpaceGauge {
       long takenAt,
       long reserve,
       long hard,
+      long databases,
       boolean isExhausted,
       @Nullable DiskSpace space,
       @Nullable Measure fast) {
     Measure of(long moment, boolean exhausted) {
-      return new Measure(moment, reserve, hard, exhausted, space, fast);
+      return new Measure(moment, reserve, hard, databases, exhausted, space, fast);
     }
 
     Measure with(DiskSpace other) {
-      return new Measure(takenAt, reserve, hard, false, other, null);
+      return new Measure(takenAt, reserve, hard, databases, false, other, null);
     }
 
     /// Negative if less is free than this use must leave.
@@ -68,7 +70,8 @@ public final class SpaceGauge {
       if (space == null) {
         return Long.MAX_VALUE;
       }
-      long room = (use.isWayOut() ? space.writable() : space.usable()) - use.floor(reserve, hard);
+      long floor = Math.max(use.floor(reserve, hard), use.leftToDatabases(databases));
+      long room = (use.isWayOut() ? space.writable() : space.usable()) - floor;
       boolean lacksInodes =
           use == SpaceUse.DATA
               ? !space.hasInodes(space.inodeReserve() + 1)
@@ -111,6 +114,7 @@ public final class SpaceGauge {
   private final AtomicLong inodesSince = new AtomicLong();
   private volatile Measure last;
   private volatile boolean measured;
+  private volatile long databaseBytes;
   private volatile @Nullable Path fastDrive;
   private volatile @Nullable Lack lack;
 
@@ -121,13 +125,23 @@ public final class SpaceGauge {
     this.root = root;
     this.marks = marks;
     this.nanos = nanos;
-    this.last = new Measure(nanos.getAsLong(), 0, 0, false, null, null);
+    this.last = new Measure(nanos.getAsLong(), 0, 0, 0, false, null, null);
   }
 
   /// From now on, a use also has no room if it has none on this drive, which has the database.
   public void alsoWatch(Path directory) {
     fastDrive = directory;
     foundMore();
+  }
+
+  /// From now on, the writes of tenants leave so many bytes for the flushes and
+  /// compactions of databases. On a small disk with small objects, that is more than the reserve.
+  /// It has no effect without a reserve, or if the database is on a fast drive.
+  public void leaveToDatabases(long bytes) {
+    databaseBytes = marks.reserve() == 0 || fastDrive != null ? 0 : bytes;
+    if (databaseBytes > last.reserve() && !last.isExhausted()) {
+      foundMore();
+    }
   }
 
   public Level level() {
@@ -297,7 +311,13 @@ public final class SpaceGauge {
   private Measure measure(long now, Path directory, @Nullable Measure fast) throws IOException {
     DiskSpace space = disk.space(directory);
     return new Measure(
-        now, part(space, marks.reserve()), part(space, marks.reserveHard()), false, space, fast);
+        now,
+        part(space, marks.reserve()),
+        part(space, marks.reserveHard()),
+        databaseBytes,
+        false,
+        space,
+        fast);
   }
 
   private @Nullable Measure measureFast(long now, @Nullable Measure before) throws IOException {

@@ -47,6 +47,15 @@ public enum SpaceUse {
     return this == CLEANUP ? Ballast.FILES * 3 / 4 : Ballast.FILES / 2;
   }
 
+  /// How much it must leave of the room that the databases want.
+  long leftToDatabases(long wanted) {
+    return switch (this) {
+      case DATA -> wanted;
+      case METADATA -> wanted / 2;
+      case SERVICE, CLEANUP, DELETION, CLUSTER -> 0;
+    };
+  }
+
   /// The bytes that must stay free, given both reserves in bytes.
   long floor(long reserve, long hard) {
     return switch (this) {

@@ -106,6 +106,15 @@ class BallastTest {
   }
 
   @Test
+  void tenantsLeaveTheDatabasesTheirRoomIfThatIsMoreThanTheReserve() {
+    gauge.leaveToDatabases(10 << 20);
+
+    assertThat(levelWith(new DiskSpace(8 << 20, 200 << 20))).isEqualTo(Level.LOW);
+    assertThat(gauge.hasRoom(SpaceUse.METADATA, 4 << 20)).isFalse();
+    assertThat(gauge.hasRoom(SpaceUse.DELETION, 7 << 20)).isTrue();
+  }
+
+  @Test
   void aRealDiskMakesTheMissingFilesAgain(@TempDir Path root) throws IOException {
     Ballast ballast = new Ballast(new RealDisk(), root);
     ballast.refill();

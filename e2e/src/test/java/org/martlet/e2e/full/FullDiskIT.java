@@ -79,7 +79,8 @@ class FullDiskIT {
             .set("MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_PERCENT", "1.0")
             .set("MARTLET_CONTAINER_SERVER__REQUESTS__RESERVE_HARD_PERCENT", "0.1")
             .set("MARTLET_OBJECT_SERVER__STORE__COMPACTION_INTERVAL", "2 s");
-    start();
+    machine.init().awaitReady();
+    swift = machine.client();
     swift.createContainer("photos");
   }
 

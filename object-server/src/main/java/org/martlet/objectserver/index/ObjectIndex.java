@@ -108,9 +108,8 @@ public final class ObjectIndex implements AutoCloseable {
     return List.of(Keys.OBJECTS, Keys.DUE, Keys.EXPIRIES, Keys.DIGESTS, Keys.BLOBS, Keys.META);
   }
 
-  /// The memory of the changes that are not flushed. A flush writes far less.
-  public long unflushedBytes() throws KeyValueFault {
-    return store.figure(KeyValueFigure.BUFFERED_BYTES);
+  public long figure(KeyValueFigure figure) throws KeyValueFault {
+    return store.figure(figure);
   }
 
   /// Loads the figures that are kept in memory. Call this once, before anything else.

@@ -308,6 +308,11 @@ final class DeviceHealth {
     return space.makeRoom(wanted);
   }
 
+  /// See [SpaceGauge#leaveToDatabases].
+  void leaveToDatabases(long bytes) {
+    space.leaveToDatabases(bytes);
+  }
+
   /// From 0 to 1, as of the last measure; 1 before the first one.
   double freeShare() {
     return lastSpace().map(now -> (double) now.usable() / Math.max(1, now.total())).orElse(1.0);

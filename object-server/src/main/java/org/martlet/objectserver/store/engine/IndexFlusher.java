@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import java.util.concurrent.locks.ReentrantLock;
 import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueFigure;
 import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -11,6 +12,12 @@ import org.slf4j.LoggerFactory;
 /// Regularly makes the index durable, so that a restart has to read only little of the log again.
 final class IndexFlusher {
   private static final Logger LOG = LoggerFactory.getLogger(IndexFlusher.class);
+
+  /// The room for the databases is estimated again after so many bytes of log.
+  private static final long BETWEEN_ESTIMATES = 1 << 20;
+
+  /// RocksDB compacts a large database in parts.
+  private static final long MOST_ROOM = 512 << 20;
 
   private final ObjectIndex index;
   private final VolumeTable table;
@@ -31,13 +38,30 @@ final class IndexFlusher {
     this.loop = new BackgroundLoop(name, limits.interval(), this::flush);
     this.committed = index.position();
     this.flushed = index.position();
+    estimateRoom();
+  }
+
+  /// A compaction of the index writes all of it again before it frees anything, and the listings
+  /// need about as much.
+  private void estimateRoom() {
+    try {
+      long tables = index.figure(KeyValueFigure.TABLE_BYTES);
+      long buffered = index.figure(KeyValueFigure.BUFFERED_BYTES);
+      health.leaveToDatabases(Math.min(2 * tables + buffered, MOST_ROOM));
+    } catch (KeyValueFault e) {
+      LOG.debug("the size of the index is not known", e);
+    }
   }
 
   /// Notes that the committer has updated the index up to this position.
   void committed(LogPosition position) {
+    boolean hasGrown;
     lock.lock();
     try {
       boolean sameVolume = position.volume() == committed.volume();
+      hasGrown =
+          !sameVolume
+              || position.offset() / BETWEEN_ESTIMATES > committed.offset() / BETWEEN_ESTIMATES;
       unflushedBytes += position.offset() - (sameVolume ? committed.offset() : 0);
       committed = position;
       if (unflushedBytes >= limits.bytes().bytes()) {
@@ -45,6 +69,9 @@ final class IndexFlusher {
       }
     } finally {
       lock.unlock();
+    }
+    if (hasGrown) {
+      estimateRoom();
     }
   }
 
@@ -74,10 +101,11 @@ final class IndexFlusher {
     }
     LogPosition target = startFlush();
     try {
-      health.makeRoom(index.unflushedBytes() / 2);
+      health.makeRoom(index.figure(KeyValueFigure.BUFFERED_BYTES));
       table.update();
       index.flush();
       health.indexFlushed(true);
+      estimateRoom();
       lock.lock();
       try {
         flushed = target;
