@@ -188,7 +188,7 @@ public final class HomeCopies {
       throw new IOException(copy.root() + " is damaged");
     }
     HomeRepair repair = new HomeRepair(copy, List.of());
-    repair.accept(() -> true);
+    repair.accept();
     lost.makeDirectories();
     repair.copyTo(lost, lost, name -> true);
   }

@@ -75,7 +75,7 @@ record HomeFile(Home home, String name) {
   void announce(byte[] bytes) throws IOException {
     if (new HomeFile(home.spare(), name)
         .read()
-        .flatMap(accepted -> HomeFileChange.of(name, accepted.bytes(), bytes).mended(true))
+        .flatMap(accepted -> HomeFileChange.of(name, accepted.bytes(), bytes).mended(() -> true))
         .isPresent()) {
       announcement().replace(HomeChecksums.checksum(bytes).getBytes(US_ASCII));
     }

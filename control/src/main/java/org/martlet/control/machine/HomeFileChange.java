@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -73,8 +74,8 @@ record HomeFileChange(String name, String before, String after) {
 
   /// What the file should contain, if it is damaged; empty if the change is an edit.
   ///
-  /// @param isWellFormed whether the present content has the file's format
-  Optional<byte[]> mended(boolean isWellFormed) {
+  /// @param isWellFormed whether the present content has the file's format, or loads as settings
+  Optional<byte[]> mended(BooleanSupplier isWellFormed) {
     if (!isRequired(name)
         && (after.isEmpty() || !OPTIONAL.matcher(name).matches())
         && !isRing(name)) {
@@ -107,8 +108,8 @@ record HomeFileChange(String name, String before, String after) {
         .anyMatch(line -> !line.matches("\\h*(other_|#).*") && !values(line).isEmpty());
   }
 
-  /// Of all changes of a single bit, an edit makes only those from one digit to another.
-  private boolean isOneByteOff(boolean isWellFormed) {
+  /// An operator may change a single bit of the settings, but they still load afterwards.
+  private boolean isOneByteOff(BooleanSupplier isWellFormed) {
     if (before.length() != after.length()) {
       return false;
     }
@@ -120,23 +121,24 @@ record HomeFileChange(String name, String before, String after) {
     if (places.length != 1) {
       return false;
     }
-    char was = before.charAt(places[0]);
-    char is = after.charAt(places[0]);
-    return !isWellFormed
-        || GENERATED.matcher(name).matches()
-        || (Integer.bitCount(was ^ is) == 1 && !(Character.isDigit(was) && Character.isDigit(is)));
+    boolean isOneBit = Integer.bitCount(before.charAt(places[0]) ^ after.charAt(places[0])) == 1;
+    return name.endsWith(".toml")
+        ? isOneBit && !isWellFormed.getAsBoolean()
+        : GENERATED.matcher(name).matches()
+            || (isOneBit && name.startsWith("keys/"))
+            || !isWellFormed.getAsBoolean();
   }
 
   /// Operators make typing errors in the settings and in the key file, and may save them in another
   /// encoding. But they leave no run of zeros, and some line or some assignment.
-  private boolean isGarbled(boolean isWellFormed) {
+  private boolean isGarbled(BooleanSupplier isWellFormed) {
     if (name.endsWith(".toml")) {
       return after.contains("\0\0")
           || (isRequired(name) && !after.contains("="))
           || (!Utf8.isWellFormed(after.getBytes(ISO_8859_1)) && before.length() == after.length());
     }
     Set<String> lines = new HashSet<>(before.lines().toList());
-    return !isWellFormed
+    return !isWellFormed.getAsBoolean()
         && (!name.equals(Home.KEY_FILE)
             || after.contains("\0\0")
             || after.lines().noneMatch(line -> !line.isBlank() && lines.contains(line)));

@@ -1,6 +1,5 @@
 package org.martlet.control.machine;
 
-import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -15,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.runtime.Failures;
@@ -42,6 +41,7 @@ public final class HomeRepair {
       List.of(Home.KEY_FILE, "etc/cluster.toml", "tls/ca.key");
 
   private final Home home;
+  private final BooleanSupplier areSettingsValid;
   private final List<Home> copies;
   private final Map<String, Entry> own;
 
@@ -50,8 +50,15 @@ public final class HomeRepair {
 
   private HomeChecksums known;
 
-  /// @param disks on which copies may lie, beside those that the home knows
+  /// For a process that cannot load the servers' settings, and so takes them for valid.
   public HomeRepair(Home home, List<Path> disks) {
+    this(home, disks, () -> true);
+  }
+
+  /// @param disks on which copies may lie, beside those that the home knows
+  /// @param areSettingsValid whether the servers would start; asked only if settings have changed
+  public HomeRepair(Home home, List<Path> disks, BooleanSupplier areSettingsValid) {
+    this.areSettingsValid = areSettingsValid;
     this.home = home;
     this.copies = HomeCopies.others(home, disks);
     Optional<HomeChecksums> stored = HomeChecksums.of(home);
@@ -171,8 +178,13 @@ public final class HomeRepair {
         || (isBehind && found.modified() <= entry.modified());
   }
 
-  private static Optional<byte[]> mended(HomeFile file, Content content, byte[] sound) {
-    return HomeFileChange.of(file.name(), sound, content.bytes()).mended(isWellFormed(file));
+  private Optional<byte[]> mended(HomeFile file, Content content, byte[] sound) {
+    return HomeFileChange.of(file.name(), sound, content.bytes())
+        .mended(
+            () ->
+                file.name().endsWith(".toml")
+                    ? areSettingsValid.getAsBoolean()
+                    : isWellFormed(file));
   }
 
   /// Whether a home or a copy has a key file, and settings for it, that need no mending.
@@ -226,10 +238,7 @@ public final class HomeRepair {
   }
 
   /// Accepts the edits of the home. A file that is damaged or mistyped keeps its earlier state.
-  ///
-  /// @param areSettingsValid whether the servers would start; asked only if settings have changed
-  public void accept(Supplier<Boolean> areSettingsValid) throws IOException {
-    Supplier<Boolean> areValid = Suppliers.memoize(areSettingsValid::get);
+  public void accept() throws IOException {
     Map<String, Entry> next = new HashMap<>(known.files());
     for (String name :
         Stream.concat(names(home), known.files().keySet().stream()).distinct().toList()) {
@@ -244,7 +253,8 @@ public final class HomeRepair {
           next.remove(name);
         }
       } else if (entry == null || !entry.sha256().equals(found.get().entry().sha256())) {
-        if (isWellFormed(file) && (entry == null || !name.endsWith(".toml") || areValid.get())) {
+        if (isWellFormed(file)
+            && (entry == null || !name.endsWith(".toml") || areSettingsValid.getAsBoolean())) {
           next.put(name, found.get().entry());
         }
       } else {

@@ -101,7 +101,7 @@ final class HomeKeeper implements AutoCloseable {
 
   /// Makes one round.
   synchronized void keep() {
-    HomeRepair repair = new HomeRepair(home, List.of());
+    HomeRepair repair = MachineServer.repairOf(home);
     attempt("damage", () -> mend(repair));
     copied = state();
     secretsKept = HomeRepair.checksumsOfSecrets(home);
@@ -109,7 +109,7 @@ final class HomeKeeper implements AutoCloseable {
     attempt(
         home.root().toString(),
         () -> {
-          repair.accept(() -> MachineServer.hasValidSettings(home));
+          repair.accept();
           attempt("spare copy", repair::store);
           Machine machine = home.machine();
           boolean needed = HomeCopies.isOnDisk(home) || !home.hasCompany(machine.network());

@@ -38,6 +38,7 @@ import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.FastDirectories;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.HomeRepair;
 import org.martlet.control.machine.Machine;
 import org.martlet.control.machine.Network;
 import org.martlet.control.operator.UserMistake;
@@ -179,7 +180,7 @@ public final class MachineServer {
 
   private void prepare(Home home) throws IOException {
     home.serve();
-    HomeCopies.mended(home, List.of());
+    repairOf(home).mend().forEach(failure -> LOG.warn("{}", failure));
     checkDisks(home.change(Disks::sortOut));
     checkAddress(home.machine().network());
     if (Home.isRoot() && !Files.getOwner(home.root()).getName().equals("root")) {
@@ -219,8 +220,12 @@ public final class MachineServer {
     }
   }
 
-  /// Whether the servers would start from the files of a home.
-  static boolean hasValidSettings(Home home) {
+  /// Only the launcher can tell whether changed settings still load.
+  static HomeRepair repairOf(Home home) {
+    return new HomeRepair(home, List.of(), () -> hasValidSettings(home));
+  }
+
+  private static boolean hasValidSettings(Home home) {
     try {
       checkSecrets(home);
       return process(home).problemsWith(ConfigFiles.inForce(home.clusterFile())).isEmpty();

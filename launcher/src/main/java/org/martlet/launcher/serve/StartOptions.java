@@ -66,6 +66,8 @@ final class StartOptions {
     }
     home.serve();
     if (home.exists()) {
+      // Before anything rewrites the settings. The server reports what stays damaged.
+      MachineServer.repairOf(home).mend();
       OldHome.catchUp(home, disks);
       Network next = network.apply(home.machine().network());
       Setup.follow(home, disks, home.isAlone() ? ifAlone.apply(next) : next);

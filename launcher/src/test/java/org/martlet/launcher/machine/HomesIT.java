@@ -66,7 +66,7 @@ class HomesIT {
 
   private static void update(Home home, Path disk) throws IOException {
     HomeRepair repair = new HomeRepair(home, List.of());
-    repair.accept(() -> true);
+    repair.accept();
     repair.store();
     HomeCopies.update(repair, disk);
   }

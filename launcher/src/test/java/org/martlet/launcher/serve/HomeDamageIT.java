@@ -67,7 +67,11 @@ class HomeDamageIT {
     void strike(Path file) throws IOException {
       byte[] bytes = Files.readAllBytes(file);
       FileTime time = Files.getLastModifiedTime(file);
-      int at = bytes.length * 3 / 4;
+      // In the settings, a changed comment or value could be an edit.
+      int at =
+          file.toString().endsWith(".toml")
+              ? Files.readString(file).indexOf("\n[") + 4
+              : bytes.length * 3 / 4;
       while (!Character.isLetter(bytes[at]) || !Character.isLetter(bytes[at - 1])) {
         at--;
       }
@@ -238,6 +242,7 @@ class HomeDamageIT {
     assertStays(proxy, text -> text.replace("8080", "8081"));
     assertStays(proxy, text -> text.replace("# objects =", "  objects ="));
     assertStays(home.clusterFile(), text -> text + "[deletions]\nreclaim_age = \"9 d\"\n");
+    assertStays(proxy, text -> text.replace("file/default", "file/defaulu"));
     assertStays(home.clusterFile(), text -> text.replace("reclaim_age = \"9 d\"\n", ""));
     assertStays(home.keyFile(), text -> text.replace("default 1", "#default 1"));
     assertStays(home.keyFile(), text -> text.replaceAll("#default 1.*\n", ""));
