@@ -34,6 +34,7 @@ import org.martlet.storageservice.object.CodingStore;
 import org.martlet.storageservice.object.DefaultEncryption;
 import org.martlet.storageservice.object.Encrypter;
 import org.martlet.storageservice.object.EncryptingStore;
+import org.martlet.storageservice.object.FieldCheckedObjects;
 import org.martlet.storageservice.object.ForeignWrites;
 import org.martlet.storageservice.object.InPlaceEncrypter;
 import org.martlet.storageservice.object.InPlaceMover;
@@ -150,7 +151,8 @@ public record ObjectLayers(
     StaticLargeObjects joined =
         new StaticLargeObjects(
             dynamic, heap, holds::during, path -> access.sourceOf(access.containerOf(path)));
-    Objects uppermost = new ReferringObjects(new MarkedEtags(joined, access), access);
+    Objects uppermost =
+        new FieldCheckedObjects(new ReferringObjects(new MarkedEtags(joined, access), access));
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 
     ObjectVersions versions =

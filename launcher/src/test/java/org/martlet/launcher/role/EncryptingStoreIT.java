@@ -151,10 +151,10 @@ class EncryptingStoreIT extends LayersCase {
 
   @ParameterizedTest
   @ValueSource(ints = {1, LARGEST})
-  void theLargestMetadataFitsIntoHeadersAndTrailers(int size) throws Exception {
+  void metadataOfManyPiecesFitsIntoHeadersAndTrailers(int size) throws Exception {
     NewObject object = object();
     Headers most = object.attributes();
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < 5; i++) {
       most.set(COLOR + i, ("" + i).repeat(8160));
     }
     write(

@@ -1,6 +1,5 @@
 package org.martlet.storageservice.large;
 
-import java.io.ByteArrayInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -382,8 +381,7 @@ public final class LargeObjects {
   /// @throws Failure if it cannot be parsed
   public static List<ManifestEntry> entries(byte[] stored) {
     List<ManifestEntry> entries = new ArrayList<>();
-    try (ManifestFormat.Entries rows =
-        new ManifestFormat.Entries(new ByteArrayInputStream(stored))) {
+    try (ManifestFormat.Entries rows = ManifestFormat.Entries.ofStranger(stored)) {
       for (var entry = rows.next(); entry.isPresent(); entry = rows.next()) {
         entries.add(entry.get());
       }

@@ -128,6 +128,7 @@ public final class ForeignWrites {
   public Stored put(Caller caller, Slot slot, NewObject object, Body body)
       throws InterruptedException {
     ContainerInfo container = allowed(caller, slot);
+    FieldLimits.check(slot.path(), object.attributes());
     if (slot.version().isLockable()) {
       ObjectLockConfiguration.mustLast(object.attributes());
     } else if (Register.in(object.attributes()).keySet().stream().anyMatch(Register::isLock)) {
@@ -225,6 +226,7 @@ public final class ForeignWrites {
   public void post(Caller caller, Slot slot, VersionId version, Headers metadata)
       throws InterruptedException {
     ObjectTarget target = target(caller, slot, allowed(caller, slot)).openingExpired();
+    FieldLimits.check(slot.path(), metadata);
     if (version.isLockable()) {
       ObjectLockConfiguration.refuseChange(metadata);
     }
@@ -268,6 +270,7 @@ public final class ForeignWrites {
   public void mark(Caller caller, Slot slot, VersionId version, String id)
       throws InterruptedException {
     ContainerInfo container = allowed(caller, slot);
+    FieldLimits.check(slot.path(), new Headers());
     ObjectTarget target = target(caller, slot, container);
     writer.copy(
         target,

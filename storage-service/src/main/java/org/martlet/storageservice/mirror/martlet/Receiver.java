@@ -67,7 +67,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
 
   private static Message parse(byte[] json) {
     try {
-      return Json.read(json, Message.class);
+      return Json.read(Json.FOR_REQUESTS.reader(), json, Message.class);
     } catch (JacksonException e) {
       throw new Failure(
           Failure.Kind.INVALID,
