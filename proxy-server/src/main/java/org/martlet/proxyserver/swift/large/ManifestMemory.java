@@ -30,13 +30,18 @@ final class ManifestMemory {
   /// The memory of one request, until it is closed.
   final class Lease implements AutoCloseable {
     private final SharedMemory.Part part;
+    private long wanted;
 
     private Lease(Payer payer) {
       this.part = memory.part(payer);
     }
 
-    /// @throws ApiException 503 if the sender's share is used up
+    /// @throws ApiException 503 if the sender's share is used up; 413 if no share is so large
     void take(long bytes) {
+      wanted += bytes;
+      if (!memory.couldGive(wanted)) {
+        throw new ApiException(413, "The manifest has too many entries for the server's memory.");
+      }
       if (!part.take(bytes)) {
         throw new ApiException(503, "Too many manifests are in memory now: try again later.");
       }
