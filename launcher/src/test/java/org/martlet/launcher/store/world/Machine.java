@@ -40,6 +40,7 @@ import org.martlet.control.cluster.Platform;
 import org.martlet.control.layout.Member;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
+import org.martlet.control.machine.HomeCopies;
 import org.martlet.control.machine.Network.Https;
 import org.martlet.control.machine.Network.Ports;
 import org.martlet.control.status.ClusterStatus;
@@ -49,6 +50,7 @@ import org.martlet.control.witness.ClockWatch;
 import org.martlet.launcher.MachineServices;
 import org.martlet.launcher.role.Running;
 import org.martlet.launcher.serve.MachineService;
+import org.martlet.launcher.serve.ServeArguments;
 import org.martlet.launcher.serve.Setup;
 
 /// A machine as `martlet serve` runs it, in this process, at a loopback address of its own.
@@ -58,8 +60,10 @@ public final class Machine {
   private static final long DISK_BYTES = 1L << 40;
 
   public final String host;
-  public final Home home;
   public final List<Path> disks = new ArrayList<>();
+
+  /// A home that lies on the disks is chosen again at each start.
+  public volatile Home home;
 
   private final World world;
   private final MachineTiming timing;
@@ -71,10 +75,13 @@ public final class Machine {
     this.world = world;
     this.host = host;
     this.timing = new MachineTiming(world.time);
-    this.home = new Home(world.root.resolve(host + "/home"));
     for (int i = 1; i <= diskCount; i++) {
       disks.add(Files.createDirectories(world.root.resolve(host + "/d" + i)));
     }
+    this.home =
+        world.keepsHomesOnDisks()
+            ? HomeCopies.on(disks.getFirst())
+            : new Home(world.root.resolve(host + "/home"));
     this.ports = freePorts();
     world.machines.add(this);
   }
@@ -168,6 +175,7 @@ public final class Machine {
   /// Does not wait until it is ready.
   public void launch() throws IOException {
     timing.loops.clear();
+    chooseHome();
     Running running = new Running();
     try {
       process =
@@ -181,6 +189,20 @@ public final class Machine {
       running.close();
       throw e;
     }
+  }
+
+  private void chooseHome() throws IOException {
+    if (world.keepsHomesOnDisks()) {
+      // A real process would have released its lock when it ended.
+      for (Path directory : disks) {
+        Files.deleteIfExists(HomeCopies.on(directory).root().resolve("serve.lock"));
+      }
+      home = ServeArguments.openHome(disks, addresses());
+    }
+  }
+
+  public boolean isReady() {
+    return runs() && process.runtime().readiness().whyNot().isEmpty();
   }
 
   public void awaitReady() {
@@ -250,6 +272,7 @@ public final class Machine {
   /// Puts an empty disk in the place of one, while the machine is off.
   public void replace(Path directory) throws IOException {
     MoreFiles.deleteDirectoryContents(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+    chooseHome();
     Disks.make(home, home.machine(), directory, DeviceIdentity.FORMAT_VERSION);
     home.change(machine -> Disks.recognize(machine, disks));
   }

@@ -39,6 +39,8 @@ public final class World implements AutoCloseable {
   final Path root;
   final List<Machine> machines = new ArrayList<>();
 
+  private boolean keepsHomesOnDisks;
+
   /// The files lie in memory where there is room for them: no step loses power.
   public World() throws IOException {
     this(inMemory());
@@ -55,6 +57,15 @@ public final class World implements AutoCloseable {
     return Files.isWritable(memory) && memory.toFile().getUsableSpace() > 4L << 30
         ? Files.createTempDirectory(memory, "martlet-store")
         : Files.createTempDirectory("martlet-store");
+  }
+
+  /// The machines that are made from now on have their home on their first disk, as in a container.
+  public void keepHomesOnDisks() {
+    keepsHomesOnDisks = true;
+  }
+
+  boolean keepsHomesOnDisks() {
+    return keepsHomesOnDisks;
   }
 
   public Path newDirectory() throws IOException {
