@@ -52,9 +52,7 @@ final class NameRecords {
             .forEach(one -> fragments.put(key.moment(), one));
       } else if (last.entry().isPresent() && last.entry().sequence() > 0) {
         held.add(key);
-        history.reversed().stream()
-            .filter(one -> one.entry().isPresent() && isOfSameWrite(one, last))
-            .forEach(one -> records.put(key, one));
+        records.putAll(key, ofLastBody(history, last));
       } else if (last.device().isQuarantined(key, last.entry())) {
         quarantined.add(key);
       }
@@ -64,6 +62,19 @@ final class NameRecords {
         .filter(
             key -> held.count(key) <= (key.facet() == Facet.VERSION ? 0 : quarantined.count(key)))
         .forEach(lost::add);
+  }
+
+  /// The entries of the last write, the newest first. If a lost body was stored again, its ETag may
+  /// differ, and the entries of the lost body must not outrank the sound one.
+  private static List<Replica> ofLastBody(List<Replica> history, Replica last) {
+    List<Replica> ofWrite =
+        history.reversed().stream()
+            .filter(one -> one.entry().isPresent() && isOfSameWrite(one, last))
+            .toList();
+    Replica body = ofWrite.stream().filter(one -> !one.entry().isLoss()).findFirst().orElse(last);
+    return ofWrite.stream()
+        .filter(one -> one.entry().isLoss() || Replica.BY_BODY.compare(one, body) == 0)
+        .toList();
   }
 
   private static boolean isOfSameWrite(Replica one, Replica other) {
