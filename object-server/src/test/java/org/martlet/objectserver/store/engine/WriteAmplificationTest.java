@@ -13,6 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.kv.ForwardingStore;
+import org.martlet.common.kv.KeyValueFigure;
+import org.martlet.common.kv.KeyValueOpener;
+import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.recon.WrittenReport;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -54,6 +58,27 @@ class WriteAmplificationTest {
         usual.leafBits());
   }
 
+  /// The figures are those of the log alone. The index lies in memory, so it asks for no room.
+  private LogDeviceStore open(double share) throws IOException {
+    machine.initialise();
+    KeyValueOpener withoutSize =
+        (directory, families, log) -> {
+          KeyValueStore index = machine.databases.open(directory, families, log);
+          return new ForwardingStore() {
+            @Override
+            protected KeyValueStore delegate() {
+              return index;
+            }
+
+            @Override
+            public long figure(KeyValueFigure figure) {
+              return 0;
+            }
+          };
+        };
+    return LogDeviceStore.open(config(share), machine.environment(Machine.CLUSTER, withoutSize));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "50, 0.5, 1.1",
@@ -66,7 +91,7 @@ class WriteAmplificationTest {
   void randomOverwritesCostNoMoreThanTheShareOfGarbageSays(
       int utilisation, double share, double most) throws IOException {
     machine.disk.capacity(CAPACITY);
-    try (LogDeviceStore store = machine.open(config(share))) {
+    try (LogDeviceStore store = open(share)) {
       int objects = 0;
       while (store.volumes().liveBytes() < CAPACITY * utilisation / 100) {
         put(store, IntStream.range(objects, objects + GROUP).boxed().toList());
