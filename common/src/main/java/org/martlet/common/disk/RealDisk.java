@@ -177,7 +177,10 @@ public final class RealDisk implements Disk {
   public DiskSpace space(Path directory) throws DiskFault, NoSuchFileException {
     CLibrary.FileSystem told = CLibrary.fileSystem(directory).orElse(null);
     if (told != null && told.bytes() > 0) {
-      long privileged = CLibrary.isRoot() ? Math.max(0, told.free() - told.available()) : 0;
+      // ext4 keeps 2 % of its blocks, but at most 16 MiB, even from root, and counts them as free.
+      long hidden = Math.min(told.bytes() / 40, 16 << 20);
+      long privileged =
+          CLibrary.isRoot() ? Math.max(0, told.free() - told.available() - hidden) : 0;
       return new DiskSpace(
           told.available(), told.bytes(), privileged, told.freeInodes(), told.inodes());
     }

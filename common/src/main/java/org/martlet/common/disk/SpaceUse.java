@@ -15,9 +15,12 @@ public enum SpaceUse {
   /// Keys, policies, and steps that a read needs. They go three quarters of that way.
   SERVICE,
 
-  /// Revocations, and the steps before parts or a lockable version are deleted. They go seven
-  /// eighths of that way, and in any case down to the last MiB. Tenants can repeat them, but each
-  /// repetition replaces a record, so compaction gets that space back.
+  /// The rows of listings that were lost. They go seven eighths of that way.
+  REBUILD,
+
+  /// Revocations, and the steps before parts or a lockable version are deleted. They go as far, and
+  /// in any case down to the last MiB. Tenants can repeat them, but each repetition replaces a
+  /// record, so compaction gets that space back.
   CLEANUP,
 
   /// Deletions of something that is there. They go down to the hard reserve, and in any case to
@@ -52,7 +55,7 @@ public enum SpaceUse {
     return switch (this) {
       case DATA -> wanted;
       case METADATA -> wanted / 2;
-      case SERVICE, CLEANUP, DELETION, CLUSTER -> 0;
+      case SERVICE, REBUILD, CLEANUP, DELETION, CLUSTER -> 0;
     };
   }
 
@@ -62,7 +65,8 @@ public enum SpaceUse {
       case DATA -> reserve;
       case METADATA -> hard + (reserve - hard) / 2;
       case SERVICE -> hard + (reserve - hard) / 4;
-      case CLEANUP -> Math.min(hard + (reserve - hard) / 8, 2 * LAST_BYTES);
+      case REBUILD -> hard + (reserve - hard) / 8;
+      case CLEANUP -> Math.min(REBUILD.floor(reserve, hard), 2 * LAST_BYTES);
       case DELETION -> Math.min(hard, LAST_BYTES);
       case CLUSTER -> Math.min(hard, LAST_BYTES) / 2;
     };

@@ -72,7 +72,7 @@ public record RebuildHandler(
     Restoration restoration = new Restoration(online.store());
     if (asked.matches("POST rebuild-(settings|rows|stats)")) {
       // Clients must be able to make room afterwards.
-      device.checkSpace(SpaceUse.CLEANUP);
+      device.checkSpace(SpaceUse.REBUILD);
     }
     switch (asked) {
       case "GET rebuild" -> {

@@ -53,7 +53,7 @@ record SpaceNeed(SpaceUse use, long bytes) {
     return switch (use) {
       case DATA -> new SpaceNeed(use, inline);
       case DELETION -> new SpaceNeed(use, 0);
-      case METADATA, SERVICE, CLEANUP, CLUSTER ->
+      case METADATA, SERVICE, REBUILD, CLEANUP, CLUSTER ->
           new SpaceNeed(use, OVERHEAD + Envelope.sizeOf(record) + inline);
     };
   }
