@@ -40,10 +40,9 @@ class CredentialRemediesIT extends RemedyCase {
     site.await(CREDENTIALS_UNREADABLE)
         .says("the access keys ", "the users team:ann", "accounts team", "replaced/");
     assertThat(machine.paste("martlet keys list team:ann")).contains("no sealing key opens it");
-    String line = machine.paste("grep -rh ^sealing_key " + machine.home().resolve("replaced"));
-    machine.edit(
-        "cluster.toml",
-        text -> text.replace("digest_key =", "other_" + line.strip() + "\ndigest_key ="));
+    assertThat(machine.paste("cat %s/*".formatted(machine.home().resolve("replaced"))))
+        .contains(KEY.strip());
+    machine.edit("cluster.toml", text -> text.replace("digest_key =", "other_" + KEY + "digest_key ="));
     machine.restart();
   }
 }
