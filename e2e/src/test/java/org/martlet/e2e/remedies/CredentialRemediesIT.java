@@ -42,7 +42,8 @@ class CredentialRemediesIT extends RemedyCase {
     assertThat(machine.paste("martlet keys list team:ann")).contains("no sealing key opens it");
     assertThat(machine.paste("cat %s/*".formatted(machine.home().resolve("replaced"))))
         .contains(KEY.strip());
-    machine.edit("cluster.toml", text -> text.replace("digest_key =", "other_" + KEY + "digest_key ="));
+    machine.edit(
+        "cluster.toml", text -> text.replace("digest_key =", "other_" + KEY + "digest_key ="));
     machine.restart();
   }
 }

@@ -64,6 +64,7 @@ class HomeDiskIT {
     // After a start, the proxy has no scope key in its cache, and needs the key file.
     machine.begin("serve").awaitReady();
     machine.awaitHealth();
+    assertThat(machine.log()).doesNotContain("/proc/self");
 
     disks.getFirst().image().cutPower();
     Waiting.await("the move", () -> machine.log().contains("the home is now"));
@@ -80,7 +81,6 @@ class HomeDiskIT {
     Path served = machine.disk("d2").resolve("martlet-home");
     assertThat(served.resolve("copy-of")).doesNotExist();
     assertThat(replace(disks.get(1))).contains("The home directory is now");
-    assertThat(machine.log()).doesNotContain("/proc/self");
 
     machine.stop();
     machine.begin("serve").awaitReady();

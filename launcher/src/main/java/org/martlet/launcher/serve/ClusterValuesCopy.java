@@ -23,11 +23,9 @@ import org.martlet.storageservice.seal.SealingKeys;
 /// - Threads: one at a time; blocks on files.
 final class ClusterValuesCopy {
   private final Home home;
-  private final ServerProcess process;
 
-  ClusterValuesCopy(Home home, ServerProcess process) {
+  ClusterValuesCopy(Home home) {
     this.home = home;
-    this.process = process;
   }
 
   private Path file() {
@@ -45,6 +43,7 @@ final class ClusterValuesCopy {
 
   /// Why the servers could not start with these settings; empty if they could.
   Optional<String> check(ClusterValues settings) {
+    ServerProcess process = MachineServer.process(home);
     return process
         .problemsWith(new Trial(settings, false))
         .or(() -> process.problemsWith(new Trial(settings, true)));
@@ -59,7 +58,7 @@ final class ClusterValuesCopy {
       if (next.equals(read())) {
         return Optional.empty();
       }
-      Optional<String> problems = process.problemsWith(new Trial(next, false));
+      Optional<String> problems = MachineServer.process(home).problemsWith(new Trial(next, false));
       if (problems.isEmpty()) {
         home.write(file(), next.text());
       }

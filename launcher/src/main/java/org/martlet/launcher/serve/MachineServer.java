@@ -168,7 +168,8 @@ public final class MachineServer {
     return new UnreadFiles(Path.of("/"), variables).beside(home);
   }
 
-  private static ServerProcess process(Home home) {
+  /// Keeps the present paths of the home, which may move later.
+  static ServerProcess process(Home home) {
     return new ServerProcess(
         home.clusterFile(),
         files -> {
@@ -197,7 +198,7 @@ public final class MachineServer {
     }
     // The home may lie elsewhere now, or have got an authority.
     home.change(machine -> machine);
-    new ClusterValuesCopy(home, process(home)).takeAtStart();
+    new ClusterValuesCopy(home).takeAtStart();
   }
 
   /// Before the servers start, only the disks can witness the clock.
@@ -272,8 +273,7 @@ public final class MachineServer {
       context.runtime().mount(behind -> service.before(behind, context));
     }
     SettingsKeeper settings =
-        new SettingsKeeper(
-            new ClusterValuesCopy(home, process(home)), context.cluster(), context.runtime());
+        new SettingsKeeper(new ClusterValuesCopy(home), context.cluster(), context.runtime());
     context.runtime().mount(settings::before);
     StorageNode.startBesideProxy(
         linked.etc(), context.cluster(), context.runtime(), context.running());
