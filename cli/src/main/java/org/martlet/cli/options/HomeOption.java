@@ -56,7 +56,7 @@ public final class HomeOption {
 
   /// The home of this machine, if it has one. Its damaged files are mended first.
   public Optional<Home> find() {
-    return homes().find().map(found -> HomeCopies.mended(found, List.of())).filter(Home::exists);
+    return homes().find().map(HomeCopies::mendedIfChanged).filter(Home::exists);
   }
 
   /// @throws UserMistake if this machine has no home that this user can read

@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.martlet.common.config.TextFile;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.runtime.Failures;
+import org.martlet.control.machine.HomeChecksums.Entry;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -153,6 +155,22 @@ public final class HomeCopies {
       new HomeRepair(home, disks).mend().forEach(failure -> LOG.warn("{}", failure));
     }
     return home;
+  }
+
+  /// Mends a home for a command. It reads the other disks, of which one may hang, only if a file
+  /// that the command may need differs from its checksum.
+  public static Home mendedIfChanged(Home home) {
+    Map<String, Entry> accepted = HomeChecksums.of(home).map(HomeChecksums::files).orElse(Map.of());
+    boolean isChanged =
+        accepted.entrySet().stream()
+            .filter(file -> HomeFileChange.isRequired(file.getKey()))
+            .anyMatch(
+                file ->
+                    new HomeFile(home, file.getKey())
+                        .read()
+                        .filter(found -> found.entry().sha256().equals(file.getValue().sha256()))
+                        .isEmpty());
+    return isChanged ? mended(home, List.of()) : home;
   }
 
   /// Counts a start of the server, which makes a copy the home. A full disk does not prevent it.

@@ -29,7 +29,8 @@ record HomeFileChange(String name, String before, String after) {
               + "|etc/(cluster|\\w+-server)\\.toml");
 
   /// Files that may be missing, but whose content matters.
-  private static final Pattern OPTIONAL = Pattern.compile("etc/[^/]*\\.(toml|json)|(tls|keys)/.*");
+  private static final Pattern OPTIONAL =
+      Pattern.compile("etc/([^/]*\\.toml|from-cluster\\.json)|(tls|keys)/.*");
 
   /// Files that only Martlet writes.
   private static final Pattern GENERATED = Pattern.compile("rings/.*|.*\\.(json|pem|key)");

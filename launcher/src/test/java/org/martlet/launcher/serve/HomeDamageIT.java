@@ -408,6 +408,14 @@ class HomeDamageIT {
     assertThat(given(home.root())).isEqualTo(HomeCopies.on(disks.getLast()).root());
   }
 
+  @Test
+  void aCommandMendsTheHomeOfAServerThatIsStopped() throws Exception {
+    found(1, false);
+    String keys = Files.readString(home.keyFile());
+    Fault.ROT.strike(home.keyFile());
+    assertThat(HomeCopies.mendedIfChanged(home).keyFile()).hasContent(keys);
+  }
+
   private Path given(Path named) {
     return new Homes(Optional.of(named), root).given().orElseThrow().root();
   }
