@@ -393,7 +393,9 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
             machine.databases().open(former.get(), ListingKeys.FAMILIES, LogUse.ALWAYS)) {
           new Restoration(store).settings(old);
         }
-        machine.disk().delete(directory.resolve(Database.FORMER_PLACE));
+        if (!store.awaitsSpace()) {
+          machine.disk().delete(directory.resolve(Database.FORMER_PLACE));
+        }
         LOG.info("{} has taken the buckets' settings back from {}", directory, former.get());
       }
     } catch (IOException | CompletionException e) {
