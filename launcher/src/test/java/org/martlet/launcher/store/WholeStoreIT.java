@@ -36,6 +36,7 @@ class WholeStoreIT {
     long[] seeds = Seeds.from(11, 3, 30);
     long acknowledged = 0;
     int ended = 0;
+    SafeguardTable safeguards = new SafeguardTable();
     for (long seed : seeds) {
       Run run = Run.patiently(() -> Run.of(seed, STEPS));
       if (run.broken().isPresent()) {
@@ -50,10 +51,18 @@ class WholeStoreIT {
           run.changes(),
           run.hasTimedOut() ? "; " + run.report() : "");
       acknowledged += run.acknowledged();
-      ended += run.hasTimedOut() ? 0 : 1;
+      if (!run.hasTimedOut()) {
+        ended++;
+        safeguards.addSeed(run.refusals());
+      }
     }
+    System.out.print(safeguards);
     assertThat(acknowledged).as("acknowledged changes").isGreaterThan(seeds.length * (STEPS / 8L));
     assertThat(ended).as("seeds that have reached their end").isGreaterThan(seeds.length / 2);
+    // Chosen features may leave out the clusters that some rules need.
+    if (System.getProperty("store.features") == null) {
+      assertThat(safeguards.reachedTooRarely()).as("rules that are reached too rarely").isEmpty();
+    }
   }
 
   static List<Path> found() throws IOException {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -40,6 +41,39 @@ record Ageing(Name name, Knowledge known, Clocks clocks) {
         }
       }
     }
+  }
+
+  /// For each version that a rule would remove but for one detail, the safeguard that keeps it.
+  Stream<Safeguard> spared(Rule rule) {
+    List<Version> current = name.mayShow();
+    return known.mayBeThere().stream()
+        .filter(version -> version.hasBody() && known.stands(version))
+        .flatMap(version -> whySpared(version, rule, current.contains(version)).stream());
+  }
+
+  private Optional<Safeguard> whySpared(Version version, Rule rule, boolean isCurrent) {
+    if ((isCurrent ? rule.days() : rule.noncurrentDays()) == 0) {
+      return Optional.empty();
+    }
+    Rule uncounted = new Rule(0, rule.noncurrentDays(), 0, 0, false);
+    boolean isOld =
+        isCurrent
+            ? clocks.mayBeOld(version.write.from, rule.days())
+            : mayBeSuperseded(version, uncounted);
+    if (!maySelect(rule, version)) {
+      return Optional.of(Safeguard.LIFECYCLE_OBEYS_THE_TAGS).filter(any -> isOld);
+    }
+    if (!isOld) {
+      return Optional.of(
+          isCurrent
+              ? Safeguard.LIFECYCLE_WAITS_FOR_THE_AGE
+              : Safeguard.LIFECYCLE_WAITS_FOR_THE_NONCURRENT_DAYS);
+    }
+    if (!isCurrent && !mayBeSuperseded(version, rule)) {
+      return Optional.of(Safeguard.LIFECYCLE_KEEPS_THE_NEWER_VERSIONS);
+    }
+    return Optional.of(Safeguard.LIFECYCLE_SPARES_LOCKED_VERSIONS)
+        .filter(any -> !isCurrent && version.isLocked(clocks));
   }
 
   private static boolean maySelect(Rule rule, Version version) {

@@ -3,6 +3,7 @@ package org.martlet.launcher.store.model;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,6 +55,14 @@ public final class Bucket {
                         rules,
                         isDisturbed ? Version.Licence.FOR_GOOD : Version.Licence.UNTIL_READ));
     rules.forEach(one -> uploads.removeIf(begun -> clocks.mayBeOld(begun, one.uploadDays())));
+  }
+
+  /// For each version that the lifecycle rule must leave alone now, the reason.
+  public List<Safeguard> sparedByRule() {
+    Set<Rule> rules = rule.possible();
+    return rulesRest || rules.size() > 1
+        ? List.of()
+        : names().stream().flatMap(one -> new Ageing(one).spared(rules.iterator().next())).toList();
   }
 
   /// For a version that is there after the services have had 40 quiet days.

@@ -58,6 +58,8 @@ enum Action {
   STATUS(Role.OTHER, Feature.ALWAYS, 1, stage -> stage.health::status),
   DOWNLOAD(Role.WORK, Feature.TRAPS, 3, stage -> stage.comparison::download),
   READ(Role.OTHER, Feature.ALWAYS, 3, stage -> stage.comparison::read),
+  /// The [TrialSchedule] draws it.
+  TRIAL(Role.OTHER, Feature.ALWAYS, 0, stage -> stage.trials::play),
   /// These two end every seed.
   AGE(Role.OTHER, Feature.ALWAYS, 0, stage -> stage.ending::age),
   DELETE_ALL(Role.OTHER, Feature.ALWAYS, 0, stage -> stage.ending::deleteAll);

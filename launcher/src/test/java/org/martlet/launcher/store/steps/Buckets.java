@@ -13,6 +13,7 @@ import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Name;
 import org.martlet.launcher.store.model.Rule;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Site;
@@ -38,6 +39,9 @@ final class Buckets {
   static final String ARCHIVE = "archive";
   static final Duration RETENTION = Duration.ofDays(3);
 
+  /// The mode of all retentions in [#VAULT].
+  final String lockMode;
+
   private final Stage stage;
   private final List<String> used = new ArrayList<>();
 
@@ -49,6 +53,8 @@ final class Buckets {
 
   Buckets(Stage stage, Step first) {
     this.stage = stage;
+    this.lockMode =
+        first.flag(Feature.LOCKS, 5, "governance") ? LockCalls.GOVERNANCE : LockCalls.COMPLIANCE;
 
     new EnumMap<>(
             Map.of(
@@ -146,12 +152,7 @@ final class Buckets {
     }
     switch (bucket.name) {
       case VAULT ->
-          stage.requests.need(
-              site,
-              Call.s3("PUT", path + "?object-lock")
-                  .document(
-                      "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>%d</Days></DefaultRetention></Rule></ObjectLockConfiguration>",
-                      RETENTION.toDays()));
+          stage.requests.need(site, LockCalls.defaultRetention(path, lockMode, RETENTION.toDays()));
       case SENT -> stage.mirror.begin();
       case ARCHIVED -> {
         stage.requests.need(site, Call.swift("PUT", "/" + ARCHIVE));
@@ -265,6 +266,7 @@ final class Buckets {
     ready.remove(bucket);
     boolean isRepeated = !doubtful.add(bucket);
     change
+        .counting(409, Safeguard.A_BUCKET_WITH_OBJECTS_STAYS)
         .then(
             answer -> {
               Violation.unless(

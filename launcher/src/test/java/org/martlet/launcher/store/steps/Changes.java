@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Version;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -76,24 +78,28 @@ record Changes(Stage stage) {
     Skipped.unless(name.bucket.name.equals(Buckets.VAULT) && name.body(id).isPresent());
     Version version = name.body(id).get();
     Requests.Change change = stage.requests.of(step, name).leftOpenBy(400, 403, 404, 409);
-    String kind = step.pick("with", "retention", "hold", "no-hold");
-    if (kind.equals("retention")) {
-      Instant until = stage.clocks.now().plus(Duration.ofDays(12)).truncatedTo(ChronoUnit.SECONDS);
-      version.retention.set(until, change.attempt);
-      change.send(
-          Call.s3("PUT", name.path() + "?retention&versionId=" + id)
-              .document(
-                  "<Retention><Mode>COMPLIANCE</Mode><RetainUntilDate>%s</RetainUntilDate></Retention>",
-                  until));
-    } else {
+    String target = name.path() + "?versionId=" + id;
+    String kind = step.pick("with", "retention", "hold", "no-hold", "shorter");
+    if (kind.endsWith("hold")) {
       version.held.set(kind.equals("hold"), change.attempt);
-      change.send(hold(name.path(), id, kind.equals("hold")));
+      change.send(LockCalls.hold(target, kind.equals("hold")));
+      return;
     }
+    Duration period = kind.equals("shorter") ? Duration.ofHours(1) : Duration.ofDays(12);
+    Instant until = stage.clocks.now().plus(period).truncatedTo(ChronoUnit.SECONDS);
+    if (version.retention.must(until::isBefore)) {
+      Safeguard rule =
+          isGovernance()
+              ? Safeguard.GOVERNANCE_RETENTION_IS_SHORTENED_ONLY_BY_A_BYPASS
+              : Safeguard.COMPLIANCE_RETENTION_CANNOT_BE_SHORTENED;
+      change.refusedBy(403).counting(403, rule).onlyIf(false, Answer::isSuccess, rule.promise());
+    }
+    version.retention.set(until, change.attempt);
+    change.send(LockCalls.retain(target, stage.buckets.lockMode, until));
   }
 
-  static Call hold(String path, String id, boolean isOn) {
-    return Call.s3("PUT", path + "?legal-hold&versionId=" + id)
-        .document("<LegalHold><Status>%s</Status></LegalHold>", isOn ? "ON" : "OFF");
+  private boolean isGovernance() {
+    return stage.buckets.lockMode.equals(LockCalls.GOVERNANCE);
   }
 
   void removeVersion(Step step) {
@@ -103,19 +109,41 @@ record Changes(Stage stage) {
 
   void remove(Step step, Name name, String id) {
     Requests.Change change = stage.requests.of(step, name).refusedBy(403).leftOpenBy(400, 404, 409);
-    change.onlyIf(
-        name.mayLackBody(id) || !name.body(id).map(one -> one.isLocked(stage.clocks)).orElse(false),
-        Answer::isSuccess,
-        "a locked version stays");
+    boolean isVault = name.bucket.name.equals(Buckets.VAULT);
+    boolean asksForBypass = isVault && step.flag(Feature.LOCKS, 5, "bypass");
+    boolean isS3 = step.pick("api", "s3", "swift").equals("s3");
+    change.exclusive();
+    name.body(id)
+        .filter(version -> !name.mayLackBody(id) && version.isLocked(stage.clocks))
+        .flatMap(version -> lockAgainstRemoval(version, isS3 && asksForBypass))
+        .ifPresent(
+            rule -> change.counting(403, rule).onlyIf(false, Answer::isSuccess, rule.promise()));
     name.remove(id, change.attempt);
-    Map<String, String> bypass =
-        name.bucket.name.equals(Buckets.VAULT) && step.flag(Feature.LOCKS, 5, "bypass")
-            ? Map.of("x-amz-bypass-governance-retention", "true")
-            : Map.of();
+    Call s3 =
+        isVault && isS3 && step.flag(Feature.LOCKS, 4, "in-list")
+            ? Writes.deletionInList(name.path(), "<VersionId>" + id + "</VersionId>")
+            : Call.s3("DELETE", name.path() + "?versionId=" + id);
     change.send(
-        step.pick("api", "s3", "swift").equals("s3")
-            ? Call.s3("DELETE", name.path() + "?versionId=" + id).with(bypass)
+        isS3
+            ? s3.with(asksForBypass ? LockCalls.BYPASS : Map.of())
             : Call.swift("DELETE", name.path() + "?version-id=" + id));
+  }
+
+  /// The rule that refuses the removal of a locked version. Empty if the bypass passes its lock.
+  private Optional<Safeguard> lockAgainstRemoval(Version locked, boolean bypasses) {
+    if (locked.held.must(on -> on)) {
+      return Optional.of(
+          bypasses
+              ? Safeguard.A_LEGAL_HOLD_CANNOT_BE_BYPASSED
+              : Safeguard.A_LEGAL_HOLD_REFUSES_REMOVAL);
+    }
+    if (isGovernance()) {
+      return Optional.of(Safeguard.GOVERNANCE_RETENTION_REFUSES_REMOVAL).filter(any -> !bypasses);
+    }
+    return Optional.of(
+        bypasses
+            ? Safeguard.COMPLIANCE_RETENTION_CANNOT_BE_BYPASSED
+            : Safeguard.COMPLIANCE_RETENTION_REFUSES_REMOVAL);
   }
 
   void makeCurrent(Step step) {

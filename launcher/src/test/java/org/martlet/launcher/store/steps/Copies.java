@@ -9,6 +9,7 @@ import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Version;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -48,11 +49,19 @@ record Copies(Stage stage) {
         step,
         name,
         name,
-        Call.s3("PUT", name.path())
-            .with("x-amz-copy-source", name.path())
-            .with("x-amz-metadata-directive", "REPLACE")
+        ontoItself(name.path())
             .with("x-amz-tagging-directive", "REPLACE")
             .with(isCoded ? Map.of("x-amz-storage-class", "STANDARD_IA") : Map.of()));
+  }
+
+  static Call ontoItself(String path) {
+    return Call.s3("PUT", path)
+        .with("x-amz-copy-source", path)
+        .with("x-amz-metadata-directive", "REPLACE");
+  }
+
+  static Call rename(String from, String to) {
+    return Call.swift("COPY", from).with("X-Rename-To", to.substring(1));
   }
 
   private void copy(Step step, Name from, Name to, Call call) {
@@ -91,6 +100,9 @@ record Copies(Stage stage) {
     Requests.Change change = reading(step, from, to).refusedBy(400, 404);
     boolean isTaken = !to.mayBeAbsent();
     change.onlyIf(!isTaken, Answer::isSuccess, "a rename overwrites nothing").leftOpenBy(409);
+    if (isTaken) {
+      change.counting(409, Safeguard.A_RENAME_OVERWRITES_NOTHING);
+    }
     // Equal candidates count once, or they would multiply with each rename of unknown outcome.
     Set<List<?>> known = new HashSet<>();
     List<Version> sources =
@@ -122,7 +134,7 @@ record Copies(Stage stage) {
                     ? Attempt.Outcome.ACKNOWLEDGED
                     : answer.isFailure() ? Attempt.Outcome.UNKNOWN : Attempt.Outcome.REFUSED,
                 stage.clocks));
-    change.send(Call.swift("COPY", from.path()).with("X-Rename-To", to.path().substring(1)));
+    change.send(rename(from.path(), to.path()));
   }
 
   private Requests.Change reading(Step step, Name from, Name to) {

@@ -26,6 +26,8 @@ final class Generator {
           Action.Role.WORK,
           Action.Role.OTHER);
 
+  private static final String GIVEN = System.getProperty("store.features");
+
   private final Step.Dice dice;
   private final List<Action> urn = new ArrayList<>();
   private final int steps;
@@ -34,6 +36,7 @@ final class Generator {
   /// How often a step leaves the rhythm.
   private final double disorder;
 
+  private final TrialSchedule trials;
   private final List<Plot> plots;
   private final Deque<Step> plot = new ArrayDeque<>();
   private int beat;
@@ -48,6 +51,9 @@ final class Generator {
     RandomGenerator random = new SplittableRandom(seed);
     this.steps = steps;
     this.dice = new Step.Dice(random, features(random));
+    this.trials =
+        new TrialSchedule(
+            seed, dice.features(), GIVEN == null ? Set.of(Feature.ALWAYS) : dice.features());
     this.disorder = List.of(0.15, 0.15, 0.3, 0.9).get(random.nextInt(4));
     this.plots =
         Stream.of(Plot.values())
@@ -67,7 +73,7 @@ final class Generator {
 
   private static Set<Feature> features(RandomGenerator random) {
     Set<Feature> features = EnumSet.of(Feature.ALWAYS);
-    String given = System.getProperty("store.features");
+
     double share = 0.08 + 0.2 * random.nextDouble();
     for (Feature feature : Feature.values()) {
       double chance =
@@ -77,9 +83,9 @@ final class Generator {
             case SLOW_UPLOADS, VERSIONS, ERASURE -> 0.1 + share;
             default -> share;
           };
-      if (given == null
+      if (GIVEN == null
           ? random.nextDouble() < chance
-          : List.of(given.split(",")).contains(Step.word(feature))) {
+          : List.of(GIVEN.split(",")).contains(Step.word(feature))) {
         features.add(feature);
       }
     }
@@ -90,10 +96,18 @@ final class Generator {
   }
 
   /// @param rivals present if the trap holds some work, which then takes turns with other steps
-  Optional<Step> next(int taken, Optional<Feature> rivals) {
-    if (taken == 0) {
+  /// @param isConnected whether all machines are in reach. Trials wait for that, or for the end
+  Optional<Step> next(int lines, Optional<Feature> rivals, boolean isConnected) {
+    if (lines == 0) {
       return Optional.of(new Step("site", dice));
     }
+    int taken = lines - trials.played();
+    boolean mayInterrupt = taken > steps || (plot.isEmpty() && rivals.isEmpty() && isConnected);
+    return (mayInterrupt ? trials.next((double) taken / steps) : Optional.<Step>empty())
+        .or(() -> next(taken, rivals));
+  }
+
+  private Optional<Step> next(int taken, Optional<Feature> rivals) {
     if (plot.isEmpty() && rivals.isEmpty() && !plots.isEmpty() && dice.random().nextInt(6) == 0) {
       begin(any(plots));
     }

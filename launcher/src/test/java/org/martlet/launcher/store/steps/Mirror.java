@@ -101,7 +101,7 @@ final class Mirror {
         stage.requests.need(stage.other.orElseThrow(), Call.s3("GET", BUCKET + "?versions")));
   }
 
-  private void send() {
+  void send() {
     stage.world.leap(Duration.ofMinutes(1));
     stage.services.run(Service.MIRROR, stage.site.machines);
     stage.services.run(Service.MIRROR_JOB, stage.site.machines);

@@ -33,6 +33,13 @@ enum Plot {
       "run service=lifecycle in=2d " + Plot.HELD,
       "make-current|remove-version|lock|rule",
       "go-on"),
+  LOCKED_VERSION(
+      Feature.LOCKS,
+      "put|put-parts name=vault/a",
+      "lock version=1",
+      "remove-version|lock version=1",
+      "remove-version version=1",
+      "go-on"),
   RESTORE(
       Feature.RESTORE,
       "put",

@@ -19,6 +19,7 @@ import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Bucket;
 import org.martlet.launcher.store.model.Clocks;
 import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -71,6 +72,11 @@ final class Requests {
     Change then(Consumer<Answer> listener) {
       listeners.add(listener);
       return this;
+    }
+
+    /// Counts a response with this status as a refusal by a rule.
+    Change counting(int status, Safeguard rule) {
+      return then(answer -> stage.refusals.add(rule, answer.status() == status ? 1 : 0));
     }
 
     /// A prompt response of some kind is right only in some states.
@@ -171,7 +177,7 @@ final class Requests {
   }
 
   /// A bulk request, or one that takes long, has its errors in a response with status 200.
-  private static Answer inner(Answer answer) {
+  static Answer inner(Answer answer) {
     Matcher error =
         INNER_ERROR.matcher(answer.header("last-modified").isPresent() ? "" : answer.text());
     if (!answer.isSuccess() || !error.find()) {
@@ -182,6 +188,7 @@ final class Requests {
           case null -> error.group(2) == null ? 404 : Integer.parseInt(error.group(2));
           case "ServiceUnavailable", "SlowDown" -> 503;
           case "InternalError" -> 500;
+          case "AccessDenied" -> 403;
           case "PreconditionFailed" -> 412;
           case "NoSuchKey", "NoSuchUpload" -> 404;
           case "OperationAborted", "ConditionalRequestConflict" -> 409;

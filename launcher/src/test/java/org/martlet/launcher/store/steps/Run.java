@@ -1,6 +1,8 @@
 package org.martlet.launcher.store.steps;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.martlet.launcher.store.model.Attempt;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Loop;
@@ -51,7 +54,8 @@ public final class Run {
             run ->
                 generator.next(
                     run.script.size(),
-                    run.stage == null ? Optional.empty() : run.stage.services.rivals()));
+                    run.stage == null ? Optional.empty() : run.stage.services.rivals(),
+                    run.stage != null && run.stage.site.isConnected()));
   }
 
   private Run play(Function<Run, Optional<Step>> steps) {
@@ -118,6 +122,10 @@ public final class Run {
 
   public int acknowledged() {
     return stage == null ? 0 : stage.requests.outcomes.count(Attempt.Outcome.ACKNOWLEDGED);
+  }
+
+  public Multiset<Safeguard> refusals() {
+    return stage == null ? ImmutableMultiset.of() : stage.refusals;
   }
 
   public boolean hasMetServerErrors() {

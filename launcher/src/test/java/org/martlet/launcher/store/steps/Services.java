@@ -140,6 +140,9 @@ final class Services {
         removalsBefore = stage.world.network.removals();
       }
       ageing.addAll(loops);
+      if (service == Service.LIFECYCLE && !loops.isEmpty()) {
+        stage.buckets.existing().forEach(bucket -> stage.refusals.addAll(bucket.sparedByRule()));
+      }
     }
     loops.stream().filter(loop -> !loop.isBusy()).forEach(Loop::wake);
     if (service.sender == Trap.Sender.JOB) {
@@ -188,7 +191,7 @@ final class Services {
   }
 
   /// `martlet segments --delete`.
-  private void segments(Step step, String what) {
+  void segments(Step step, String what) {
     Skipped.unless(command.isDone() && stage.site.isConnected());
     boolean isTrapped = trap(step, 8, Trap.Sender.COMMAND, Network.OPERATOR, Feature.COPIES);
     stage.names.attend(
@@ -287,7 +290,7 @@ final class Services {
     leap(Step.duration(step.pick("for", "7m", "1m", "2h", countsDays ? "1d" : "7m", "2d")));
   }
 
-  private void leap(Duration time) throws IOException {
+  void leap(Duration time) throws IOException {
     if (replicated.plus(STRIDE).isBefore(stage.clocks.now())) {
       release();
       stage.faults.startAll();

@@ -1,5 +1,7 @@
 package org.martlet.launcher.store.steps;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.launcher.store.model.Clocks;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.world.Call;
 import org.martlet.launcher.store.world.Client;
 import org.martlet.launcher.store.world.Machine;
@@ -40,6 +43,10 @@ final class Stage {
   final Health health = new Health(this);
   final Comparison comparison;
   final Ending ending = new Ending(this);
+  final TrialRunner trials = new TrialRunner(this);
+
+  /// How often the product has refused or skipped something by each rule.
+  final Multiset<Safeguard> refusals = EnumMultiset.create(Safeguard.class);
 
   /// @param step the first line of a script
   Stage(World world, Step step) throws IOException {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.martlet.launcher.store.model.Attempt;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.model.Name;
+import org.martlet.launcher.store.model.Safeguard;
 import org.martlet.launcher.store.model.Version;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -108,6 +109,7 @@ final class Writes {
     change.refusedBy(412, 404).leftOpenBy(409);
     if (kind.get().equals("absent")) {
       change
+          .counting(412, Safeguard.IF_NONE_MATCH_REFUSES_AN_OVERWRITE)
           .onlyIf(name.mayBeAbsent(), Answer::isSuccess, "a condition is checked")
           .onlyIf(
               !name.mayShow().isEmpty(),
@@ -119,6 +121,11 @@ final class Writes {
         name.mayShow().stream().anyMatch(one -> one.content.size() == seen.get().size());
     // A DELETE of what is not there succeeds.
     change
+        .counting(
+            412,
+            step.verb().equals("delete")
+                ? Safeguard.IF_MATCH_REFUSES_A_DELETION
+                : Safeguard.IF_MATCH_REFUSES_AN_OVERWRITE)
         .onlyIf(
             mayMatch,
             answer -> answer.isSuccess() && answer.status() != 204,
@@ -135,13 +142,8 @@ final class Writes {
         switch (way) {
           case "s3" ->
               Call.s3("DELETE", name.path()).with(condition(step, name, change, "unchanged"));
-          case "s3-list" ->
-              Call.s3("POST", "/" + name.bucket.name + "?delete")
-                  .document("<Delete><Object><Key>%s</Key></Object></Delete>", name.key);
-          case "swift-list" ->
-              Call.swift("POST", "?bulk-delete")
-                  .document("%s", name.path())
-                  .with("Content-Type", "text/plain");
+          case "s3-list" -> deletionInList(name.path(), "");
+          case "swift-list" -> bulkDeletion(name.path());
           default -> Call.swift("DELETE", name.path());
         };
     if (way.startsWith("swift")) {
@@ -154,6 +156,19 @@ final class Writes {
         Version.Traits.NONE,
         !(call.headers().containsKey("If-Match") && name.mayBeAbsent()));
     change.send(call);
+  }
+
+  /// A DeleteObjects request for one path, with further elements such as `VersionId`.
+  static Call deletionInList(String path, String elements) {
+    String[] names = path.split("/", 3);
+    return Call.s3("POST", "/" + names[1] + "?delete")
+        .document("<Delete><Object><Key>%s</Key>%s</Object></Delete>", names[2], elements);
+  }
+
+  static Call bulkDeletion(String path) {
+    return Call.swift("POST", "?bulk-delete")
+        .document("%s", path)
+        .with("Content-Type", "text/plain");
   }
 
   /// A static or dynamic large object, or a symlink, whose segments the cluster may collect.
