@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +218,8 @@ class DamagedLogIT {
     site.stop();
     site.start();
     Map<String, byte[]> stored = putEveryForm();
+    Answer begun = site.must(Call.s3("POST", "/files/open?uploads"));
+    String upload = "/files/open?uploadId=" + Answer.element(begun.text(), "UploadId");
     site.stop();
     Map<Path, Path> moved = new LinkedHashMap<>();
     for (Path disk : site.disks()) {
@@ -231,6 +232,7 @@ class DamagedLogIT {
     }
     site.start();
     stored.keySet().forEach(this::get);
+    assertThat(get(upload).isSuccess()).isEqualTo(files.equals("blobs"));
     assertThat(get("/files/large").status()).isEqualTo(503);
     site.stop();
     for (Map.Entry<Path, Path> file : moved.entrySet()) {
@@ -245,6 +247,7 @@ class DamagedLogIT {
     }
 
     stored.forEach((path, body) -> assertThat(get(path).body()).as(path).isEqualTo(body));
+    assertThat(get(upload).status()).isEqualTo(200);
     assertThat(get("/files/posted-large").header("x-amz-meta-a")).contains("b");
     assertThat(site.complaints()).noneMatch(line -> line.matches("(LOG|OBJECTS)_.*"));
   }
@@ -271,18 +274,8 @@ class DamagedLogIT {
     site.live(Duration.ofDays(14));
     assertThat(get("/files/large").status()).isEqualTo(503);
     site.stop();
-    Map<String, byte[]> stored = Map.of("/files/large", LARGE, "/history/inline", inline);
-    assertSalvaged(stored);
+    assertThat(OpenSite.damage(disk(), Content.MARK)).as("only quarantine has the bytes").isZero();
 
-    Path volume =
-        Collections.max(
-            MoreFiles.listFiles(disk().resolve("volumes")),
-            Comparator.comparingLong(file -> file.toFile().length()));
-    site.start();
-    site.must(Call.s3("PUT", "/files/later").document("later"));
-    site.live(Duration.ofDays(1));
-    site.stop();
-    assertThat(volume).as("compacted").doesNotExist();
-    assertSalvaged(stored);
+    assertSalvaged(Map.of("/files/large", LARGE, "/history/inline", inline));
   }
 }

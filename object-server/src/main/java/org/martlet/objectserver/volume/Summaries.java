@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.Disk;
@@ -110,14 +111,23 @@ public final class Summaries {
 
   /// Visits the blocks of a volume's summary up to the first that cannot be read or is damaged.
   public void read(KnownVolume volume, Visitor visitor) throws IOException {
-    try (DiskFile file = open(volume.number())) {
+    read(volume.number(), OptionalLong.of(volume.salt()), visitor);
+  }
+
+  /// Visits the blocks without their checksums, for a volume whose salt is lost with its file.
+  public void readUnverified(int volume, Visitor visitor) throws IOException {
+    read(volume, OptionalLong.empty(), visitor);
+  }
+
+  private void read(int volume, OptionalLong salt, Visitor visitor) throws IOException {
+    try (DiskFile file = open(volume)) {
       long at = 0;
-      ByteBuffer block = file == null ? null : blockAt(file, at, volume.salt());
+      ByteBuffer block = file == null ? null : blockAt(file, at, salt);
       while (file != null && block != null) {
         ByteBuffer items = block.slice(HEADER_BYTES, block.limit() - HEADER_BYTES);
         visitor.block(new Block(block.getLong(12), block.getLong(20), items));
         at += block.limit();
-        block = blockAt(file, at, volume.salt());
+        block = blockAt(file, at, salt);
       }
     }
   }
@@ -133,7 +143,7 @@ public final class Summaries {
     }
   }
 
-  private static @Nullable ByteBuffer blockAt(DiskFile file, long at, long salt) {
+  private static @Nullable ByteBuffer blockAt(DiskFile file, long at, OptionalLong salt) {
     ByteBuffer block;
     try {
       int rest = Math.clamp(file.size() - at, 0, MAX_BLOCK);
@@ -149,11 +159,11 @@ public final class Summaries {
     int length = block.flip().limit() < HEADER_BYTES ? 0 : block.getInt(8);
     if (length < HEADER_BYTES
         || length > block.limit()
-        || block.getInt(0) != crc(block.limit(length), salt)
+        || (salt.isPresent() && block.getInt(0) != crc(block.limit(length), salt.getAsLong()))
         || block.getInt(4) != VERSION) {
       LOG.info("{} is not valid from {} on: its volume is read instead", file.path(), at);
       return null;
     }
-    return block;
+    return block.limit(length);
   }
 }

@@ -133,7 +133,11 @@ final class DeviceOpening {
       boolean isLoaded = !rebuild && index.load();
       Log log = findLog(index, volumes, isLoaded);
       findMissingVolumes(log, isLoaded ? Optional.of(index.position()) : Optional.empty());
-      if (isLoaded && !log.isIndexUsable() && recordLosses(index, log)) {
+      boolean hasLearnt = learnFromSummaries(index, log, isLoaded);
+      if (hasLearnt) {
+        log = findLog(index, volumes, false);
+      }
+      if ((isLoaded || hasLearnt) && !log.isIndexUsable() && recordLosses(index, log)) {
         log = findLog(index, volumes, false);
       }
       return recover(index, log);
@@ -199,6 +203,30 @@ final class DeviceOpening {
         damageFound(volume, true);
       }
     }
+  }
+
+  /// @return whether a summary has told the index of records that the log has lost
+  private boolean learnFromSummaries(ObjectIndex index, Log log, boolean isLoaded)
+      throws IOException {
+    Map<Integer, Long> sizes = new TreeMap<>();
+    for (int volume : gaps.volumes()) {
+      if (log.volumes().get(volume) == null) {
+        sizes.put(volume, 0L);
+      }
+    }
+    log.opened().stream()
+        .filter(volume -> volume.size() < log.ends().getOrDefault(volume.number(), 0L))
+        .forEach(volume -> sizes.put(volume.number(), volume.size()));
+    if (!isLoaded && !sizes.isEmpty()) {
+      index.clear();
+    }
+    boolean hasLearnt = false;
+    for (Map.Entry<Integer, Long> lost : sizes.entrySet()) {
+      hasLearnt |=
+          lost.getKey() >= index.position().volume()
+              && LostRanges.learn(index, directory.summaries(), lost.getKey(), lost.getValue());
+    }
+    return hasLearnt;
   }
 
   private static boolean precedes(LogPosition position, int volume, long offset) {
@@ -349,7 +377,8 @@ final class DeviceOpening {
   private int lastEpoch(LogPosition position, Log log, Optional<UploadNote.Content> noted) {
     int ofVolumes = log.opened().stream().mapToInt(VolumeInfo::epoch).max().orElse(0);
     int ofBlobs = noted.map(note -> Sequences.epochOf(note.first())).orElse(0);
-    int missing = Math.max(0, gaps.lastVolume() - position.volume());
+    int newest = log.opened().isEmpty() ? 0 : log.opened().getLast().number();
+    int missing = Math.max(0, gaps.lastVolume() - Math.max(newest, position.volume()));
     return Math.max(position.epoch(), Math.max(ofVolumes, ofBlobs)) + missing;
   }
 

@@ -218,8 +218,9 @@ final class GroupCommit {
     List<Long> superfluous = new ArrayList<>();
     unused.forEach(blob -> superfluous.add(blob.id()));
     for (long id : orphans) {
-      // An older one may be the only trace of a record that the log has lost.
-      if (parts.sequences().isOfThisStart(id)) {
+      // An older one may be the only trace of a record that the log has lost, and any may be the
+      // body of a loss record that was missing for a while.
+      if (parts.sequences().isOfThisStart(id) && parts.index().losses().count() == 0) {
         superfluous.add(id);
       } else {
         parts.blobs().quarantine(id);

@@ -147,10 +147,13 @@ final class IndexReplay implements VolumeScanner.Visitor {
           && volumes.get(body.volume()) == null) {
         findings.damaged(key, Optional.empty());
         findings.lost(key, entry.sequence(), entry.record());
-      } else if (!isLoss(key, entry)) {
+      } else if (!isLoss(key, before, entry)) {
         findings.replaced(key);
       } else if (before != null && before.isPresent() && !before.isLoss()) {
-        findings.lost(key, before.sequence(), before.record());
+        // A loss with another clock is that of a later write, which is not in the log.
+        boolean isOfBefore = entry.clocks() == null || hasSameData(before, entry);
+        IndexEntry last = isOfBefore ? before : entry;
+        findings.lost(key, last.sequence(), last.record());
       }
     }
     position = new LogPosition(entry.record().volume(), entry.record().end(), position.epoch());
@@ -159,10 +162,19 @@ final class IndexReplay implements VolumeScanner.Visitor {
     }
   }
 
-  /// A damaged fragment leaves a gone record in place of a loss record.
-  private boolean isLoss(ObjectKey key, IndexEntry entry) throws IOException {
+  private static boolean hasSameData(IndexEntry one, IndexEntry other) {
+    return one.clocks() != null
+        && other.clocks() != null
+        && one.clocks().data().equals(other.clocks().data());
+  }
+
+  /// A damaged fragment leaves a gone record in place of a loss record. So does an open upload,
+  /// when its loss record learns the name.
+  private boolean isLoss(ObjectKey key, @Nullable IndexEntry before, IndexEntry entry)
+      throws IOException {
+    boolean wasLost = (before != null && before.isLoss()) || survivors.contains(key);
     try {
-      return (key.isFragment() && !entry.isPresent())
+      return ((key.isFragment() || wasLost) && !entry.isPresent())
           ? new RecordReader(volumes).readKind(key, entry.record()) == RecordKind.QUARANTINE
           : entry.isLoss();
     } catch (MalformedRecord damaged) {
@@ -180,8 +192,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
         && loss.clocks() != null
         && sound != null
         && !sound.isLoss()
-        && sound.clocks() != null
-        && sound.clocks().data().equals(loss.clocks().data())
+        && hasSameData(sound, loss)
         && !loss.clocks().loss().equals(Optional.of(Loss.BODY));
   }
 

@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.state.DataVersion;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.BlobWriter;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueTargets;
@@ -62,7 +64,7 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
 
   private void restore(ObjectKey key, RecordLocation at) throws IOException {
     Envelope envelope = rescue.envelope(key, at).orElse(null);
-    if (envelope == null || !isLost(key, envelope.record().state().data())) {
+    if (envelope == null || !isLost(envelope.record())) {
       return;
     }
     DataVersion data = envelope.record().state().data();
@@ -80,11 +82,19 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
     }
   }
 
-  private boolean isLost(ObjectKey key, DataVersion data) throws StoreFault {
+  /// Of the records that leave no loss record, only fragments and open uploads are restored. The
+  /// others are working state, which has begun anew.
+  private boolean isLost(ObjectRecord record) throws StoreFault {
+    ObjectKey key = record.key();
+    DataVersion data = record.state().data();
+    boolean isUpload = key.isOwn() && UploadNames.containerOfUploads(record.path()).isPresent();
+    if (data.loss().isPresent()) {
+      return false;
+    }
     IndexEntry now = reads.entry(key);
     return (now == null || now.clocks() == null)
-        ? (key.isFragment() && reads.isQuarantined(key))
-        : (now.isLoss() && now.clocks().data().equals(data.timestamp()) && data.loss().isEmpty());
+        ? ((key.isFragment() || isUpload) && reads.isQuarantined(key))
+        : (now.isLoss() && now.clocks().data().equals(data.timestamp()));
   }
 
   private void copy(Envelope envelope, BlockReader body, long size) throws IOException {

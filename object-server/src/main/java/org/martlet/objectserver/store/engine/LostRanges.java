@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.martlet.objectserver.index.IndexChange;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
+import org.martlet.objectserver.index.ObjectIndex.KeyedEntry;
+import org.martlet.objectserver.index.SummaryItems;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.volume.BodyChecksums;
 import org.martlet.objectserver.volume.LogEntry;
 import org.martlet.objectserver.volume.RecordKind;
+import org.martlet.objectserver.volume.Summaries;
 import org.martlet.objectserver.volume.VolumeWriter;
 
 /// What only the index still knows of volumes that are missing or cut short. It must be in the log
@@ -20,6 +26,32 @@ record LostRanges(ObjectIndex index, Map<Integer, Long> ends) {
   /// No other loss record has this kind. The volume may come back, and a rebuild then prefers the
   /// record whose place this one has taken.
   static final RecordKind KIND = RecordKind.PUT_BLOB;
+
+  /// Gives the index the lost records that it had not reached, from the summary of their volume.
+  ///
+  /// @param size of the volume's file; 0 if it is missing
+  /// @return whether there were any
+  static boolean learn(ObjectIndex index, Summaries summaries, int volume, long size)
+      throws IOException {
+    LogPosition position = index.position();
+    long from = Math.max(size, volume == position.volume() ? position.offset() : 0);
+    AtomicBoolean hasAny = new AtomicBoolean();
+    summaries.readUnverified(
+        volume,
+        block -> {
+          IndexChange change = index.change();
+          for (KeyedEntry item : SummaryItems.decode(volume, block).orElse(List.of())) {
+            IndexEntry before = change.get(item.key());
+            if (item.entry().record().end() > from
+                && (before == null || before.sequence() < item.entry().sequence())) {
+              change.set(item.key(), before, item.entry());
+              hasAny.set(true);
+            }
+          }
+          change.commit(position);
+        });
+    return hasAny.get();
+  }
 
   /// Writes the successors into a new volume, if there are any. Each gets the sequence of its lost
   /// record, so that the later records of its key win.

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
@@ -186,6 +187,51 @@ class DamagedEntryTest {
       assertThat(served(store)).contains(newest);
       assertThat(store.read(Samples.key(2)).orElseThrow().record())
           .isEqualTo(Samples.record(2, 400, OLD));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PUT, true", "POST, true", "BLOB, false", "DELETE, false"})
+  void theSummaryOfAMissingVolumeHidesTheEarlierState(Change change, boolean hasIndex)
+      throws IOException {
+    Machine crashed = crashAfter(change, true);
+    Path summary = machine.files(path -> path.toString().endsWith(".sum")).getLast();
+    try (DiskFile file = crashed.disk.openForWrite(summary)) {
+      file.write(ByteBuffer.wrap(machine.disk.contents().get(summary)), 0);
+    }
+    Path volume = volume(crashed);
+    Path away = Machine.ROOT.resolve("away");
+    crashed.disk.rename(volume, away);
+    Machine started = hasIndex ? crashed : crashed.withoutIndex();
+    try (LogDeviceStore store = started.open()) {
+      assertThat(served(store)).isEmpty();
+      assertThat(store.losses().count()).isEqualTo(change == Change.DELETE ? 0 : 1);
+    }
+    try (LogDeviceStore store = rebuilt(started)) {
+      assertThat(served(store)).isEmpty();
+    }
+    started.disk.rename(away, volume);
+
+    try (LogDeviceStore store = started.open()) {
+      assertThat(served(store)).contains(newest);
+      Checks.isConsistent(store);
+    }
+  }
+
+  @Test
+  void scrubbingKeepsABlobThatComesBackWhileTheDeviceServes() throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      Change.BLOB.make(store);
+      Path blob = machine.files(path -> path.toString().contains("/blobs/")).getFirst();
+      Path away = Machine.ROOT.resolve("away");
+      machine.disk.rename(blob, away);
+      assertThat(served(store)).isEmpty();
+      store.submit(Samples.delete(2, 1)).join();
+      machine.disk.rename(away, blob);
+      store.audit();
+    }
+    try (LogDeviceStore store = rebuilt(machine)) {
+      assertThat(served(store)).isPresent();
     }
   }
 
