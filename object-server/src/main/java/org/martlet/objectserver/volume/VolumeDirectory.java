@@ -177,6 +177,19 @@ public final class VolumeDirectory {
     return new VolumeInfo(header, size);
   }
 
+  /// The header of an entry in an open volume, as it was written; empty if more than one of its bits
+  /// is wrong.
+  public static Optional<ByteBuffer> correctedHeader(DiskFile volume, long offset)
+      throws IOException {
+    ByteBuffer bytes = RescuedBody.read(volume, offset, RecordHeader.MAX_BYTES);
+    return Optional.ofNullable(readHeader(volume))
+        .map(header -> new Seal(header.salt()))
+        .flatMap(
+            seal ->
+                Optional.ofNullable(RecordHeader.corrected(bytes, seal, offset))
+                    .map(header -> ByteBuffer.wrap(header.encode(seal, offset))));
+  }
+
   private static @Nullable VolumeHeader readHeader(DiskFile file)
       throws DiskFault, UnsupportedFormat {
     ByteBuffer bytes = ByteBuffer.allocate(VolumeHeader.BYTES);

@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.SpaceUse;
@@ -74,6 +75,11 @@ final class Remains {
         for (long at = from; at < end; at += PIECE) {
           source.read(piece.clear().limit((int) Math.min(PIECE, end - at)), at);
           target.write(piece.flip(), at - from);
+        }
+        // Without the salt of its volume, nobody could correct the key of the copy.
+        Optional<ByteBuffer> header = VolumeDirectory.correctedHeader(source, from);
+        if (header.isPresent()) {
+          target.write(header.get(), 0);
         }
         target.force(false);
       }

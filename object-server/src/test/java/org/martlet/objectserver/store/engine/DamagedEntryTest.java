@@ -109,6 +109,7 @@ class DamagedEntryTest {
         assertThat(served(store).orElse(newest)).as("byte %d", at).isEqualTo(newest);
         store.audit();
         assertThat(store.losses().count()).isEqualTo(change == Change.DELETE ? 0 : 1);
+        store.compact();
       }
       try (LogDeviceStore store = rebuilt(rotten)) {
         assertThat(served(store).orElse(newest)).as("byte %d", at).isEqualTo(newest);
