@@ -3,7 +3,9 @@ package org.martlet.common.recon;
 import java.util.List;
 
 /// The first loss records of a device. They have names of objects, so the request is signed.
-public record LossReport(List<Version> first) {
+///
+/// @param fragments the names of the last fragments that it has found damaged, and still lacks
+public record LossReport(List<Version> first, List<String> fragments) {
   /// After the device's name.
   public static final String PATH = "/replication/losses";
 

@@ -7,14 +7,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.recon.DevicesReport;
@@ -47,7 +48,7 @@ public record Damage(
   static Damage of(Survey survey, StorageNodes nodes) {
     Map<Question, String> asked = new HashMap<>();
     Map<String, Long> unrepaired = new TreeMap<>();
-    for (Ring ring : survey.objectRings().values()) {
+    for (Ring ring : survey.objectServerRings()) {
       for (RingDevice device : ring.devices()) {
         String name = device.address() + " " + device.device();
         survey
@@ -55,7 +56,7 @@ public record Damage(
             .map(DevicesReport.Device::stored)
             .ifPresent(
                 store -> {
-                  if (store.repairs().losses() > 0) {
+                  if (store.repairs().losses() > 0 || store.quarantined() > 0) {
                     unrepaired.put(name, store.repairs().losses());
                     asked.put(
                         new Question(
@@ -69,15 +70,24 @@ public record Damage(
     Set<String> lost = new TreeSet<>();
     Supplier<LostPartNames> parts =
         Suppliers.memoize(() -> new LostPartNames(nodes.storage(), nodes.cluster().timing()));
-    holders(nodes, asked)
+    Map<Question, LossReport> reports = reports(nodes, asked.keySet());
+    holders(reports, asked)
         .asMap()
         .forEach(
             (version, holders) -> {
               if (2 * holders.size() > replicas(survey, version.policy)) {
-                lost.addAll(names(version, holders, parts));
+                lost.addAll(names(pathOf(version, holders), version.id, parts));
                 holders.forEach(holder -> unrepaired.merge(holder.device, -1L, Long::sum));
               }
             });
+    List<String> fragments =
+        reports.values().stream().flatMap(report -> report.fragments().stream()).toList();
+    if (!fragments.isEmpty()) {
+      for (RecordHead head :
+          new LostBodySearch(nodes.storage(), nodes.cluster().timing()).among(fragments)) {
+        lost.addAll(names(head.path().toString(), head.version().toString(), parts));
+      }
+    }
     unrepaired.values().removeIf(count -> count <= 0);
     return new Damage(
         List.copyOf(lost),
@@ -115,22 +125,28 @@ public record Damage(
     return counts;
   }
 
-  private static Multimap<Key, Holder> holders(StorageNodes nodes, Map<Question, String> asked) {
-    Multimap<Key, Holder> holders = HashMultimap.create();
+  private static Map<Question, LossReport> reports(StorageNodes nodes, Set<Question> asked) {
+    Map<Question, LossReport> reports = new HashMap<>();
     nodes
-        .ask(
-            "GET",
-            asked.keySet().stream(),
-            (question, json) -> Lenient.read(json, LossReport.class))
+        .ask("GET", asked.stream(), (question, json) -> Lenient.read(json, LossReport.class))
         .forEach(
             (question, reply) ->
-                Stream.ofNullable(reply.message())
-                    .flatMap(report -> report.first().stream())
-                    .forEach(
-                        one ->
-                            holders.put(
-                                new Key(one.policy(), one.hash(), one.id()),
-                                new Holder(asked.getOrDefault(question, ""), one.path()))));
+                Optional.ofNullable(reply.message())
+                    .ifPresent(told -> reports.put(question, told)));
+    return reports;
+  }
+
+  private static Multimap<Key, Holder> holders(
+      Map<Question, LossReport> reports, Map<Question, String> asked) {
+    Multimap<Key, Holder> holders = HashMultimap.create();
+    reports.forEach(
+        (question, report) -> {
+          for (LossReport.Version one : report.first()) {
+            holders.put(
+                new Key(one.policy(), one.hash(), one.id()),
+                new Holder(asked.getOrDefault(question, ""), one.path()));
+          }
+        });
     return holders;
   }
 
@@ -141,19 +157,18 @@ public record Damage(
         .sum();
   }
 
-  private static List<String> names(
-      Key version, Collection<Holder> holders, Supplier<LostPartNames> parts) {
-    String path =
-        holders.stream().map(Holder::path).filter(text -> !text.isEmpty()).findAny().orElse("");
-    if (path.startsWith("/" + UploadNames.account(""))) {
-      return parts.get().of(ObjectPath.parseObject(path));
-    }
-    return List.of(
-        inWords(
-            path.isEmpty()
-                ? "an object whose name has the hash " + version.hash
-                : Sheet.shown(path),
-            version.id));
+  private static String pathOf(Key version, Collection<Holder> holders) {
+    return holders.stream()
+        .map(Holder::path)
+        .filter(path -> !path.isEmpty())
+        .findAny()
+        .orElse("an object whose name has the hash " + version.hash);
+  }
+
+  private static List<String> names(String path, String version, Supplier<LostPartNames> parts) {
+    return path.startsWith("/" + UploadNames.account(""))
+        ? parts.get().of(ObjectPath.parseObject(path))
+        : List.of(inWords(Sheet.shown(path), version));
   }
 
   static String inWords(String name, String version) {

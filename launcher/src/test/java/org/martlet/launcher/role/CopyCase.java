@@ -3,6 +3,8 @@ package org.martlet.launcher.role;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.martlet.common.config.ConfigRole;
@@ -64,6 +67,20 @@ abstract class CopyCase extends NodeCase {
   @AfterAll
   void closeService() {
     service.close();
+  }
+
+  /// Overwrites the beginning of every blob that the devices have.
+  void damageBlobs() throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path blob :
+          files
+              .filter(file -> file.toString().contains("/blobs/") && Files.isRegularFile(file))
+              .toList()) {
+        try (RandomAccessFile bytes = new RandomAccessFile(blob.toFile(), "rw")) {
+          bytes.writeBytes("damaged bytes");
+        }
+      }
+    }
   }
 
   static Caller caller() {

@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
@@ -14,6 +15,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
@@ -21,6 +24,7 @@ import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.UploadNames;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.remote.ListedVersion;
 import org.martlet.remote.MemorySource;
 import org.martlet.remote.Source;
@@ -194,6 +198,40 @@ class ImportedContentIT extends ImportCase {
     assertThat(s3("/o?tagging")).contains("mine");
     assertThat(List.of(Attributes.CRYPTO, Attributes.CODED)).allMatch(stored(part)::contains);
     assertCompares("o", Kind.CHANGED_HERE);
+    assertThat(repair("o").stored()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void lostFragmentsAreFoundAndFetched(boolean isInParts) throws Exception {
+    begin(Source.Api.S3, ListingAttributes.VERSIONING, "true");
+    String body = LARGE.repeat(3);
+    var original = put("o", "id", OLD, body);
+    if (isInParts) {
+      original.inParts(100, body.length() - 100);
+    }
+    copy("o");
+    tag("o");
+    ObjectPath path = ObjectPath.object(bucket.account(), bucket.container(), "o");
+    damageBlobs();
+    Waiting.await(
+        "the loss",
+        () -> {
+          // The download finds the damage, and may break off.
+          var _ = catchThrowable(() -> s3("/o"));
+          return !service
+              .layers()
+              .repair()
+              .lostPieces(
+                  caller(), path, service.copies().writes().look(caller(), path, Optional.empty()))
+              .isEmpty();
+        });
+
+    assertThat(compare("o", new ByteSample()).kind()).isEqualTo(Kind.MISSING);
+    assertThat(repair("o").stored()).isOne();
+
+    assertThat(s3("/o?versionId=id")).isEqualTo(body);
+    assertThat(s3("/o?tagging")).contains("mine");
     assertThat(repair("o").stored()).isZero();
   }
 

@@ -2,8 +2,10 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.collect.ObjectArrays;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -11,18 +13,22 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.cli.remote.RealmCommand;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.VersionId;
+import org.martlet.common.runtime.Waiting;
+import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.remote.SourceFault;
 import org.martlet.remote.sync.SyncSignature;
 import org.martlet.remote.sync.SyncTo;
@@ -166,6 +172,42 @@ class SyncedWritesIT extends CopyCase {
     assertThat(receive("GET", LATER, "")).isEqualTo(405);
     send("POST", bucket, "", KEY, "another");
     assertThat(receive("PUT", LATER, "")).isEqualTo(401);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLostObjectCountsAsMissingAndIsStoredAgain(boolean isCoded) throws Exception {
+    // The short one lies in the log, but is still streamed to the devices.
+    String body = BODY.repeat(isCoded ? 400_000 : 15_000);
+    assertThat(receive("PUT", OLD, body)).isEqualTo(201);
+    // Each copy gets a random offset, which must not decide.
+    for (int round = 0; round < 3; round++) {
+      if (isCoded) {
+        damageBlobs();
+      } else {
+        damageRecords();
+      }
+      Waiting.await(
+          "the loss",
+          () -> {
+            // The download finds the damage, and may break off.
+            var _ = catchThrowable(() -> status("GET", bucket + "/o"));
+            return receive("HEAD", OLD, "") == 404;
+          });
+
+      assertThat(receive("PUT", OLD, body)).isEqualTo(201);
+      assertThat(request("GET", "/v1" + bucket + "/o", "").body()).isEqualTo(body);
+    }
+    assertThat(receive("PUT", OLD, body)).isEqualTo(202);
+  }
+
+  /// Bodies are encrypted here, so this hits the name in each record.
+  private void damageRecords() throws IOException {
+    try (Stream<Path> all = Files.walk(root)) {
+      for (Path volumes : all.filter(path -> path.endsWith("volumes")).toList()) {
+        OpenSite.damage(volumes.getParent(), bucket.container());
+      }
+    }
   }
 
   @Test

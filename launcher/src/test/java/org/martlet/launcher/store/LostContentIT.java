@@ -46,6 +46,7 @@ class LostContentIT {
       """
       <ReplicationConfiguration><Role/><Rule><Status>Enabled</Status><Priority>1</Priority>
       <Filter/><DeleteMarkerReplication><Status>Enabled</Status></DeleteMarkerReplication>
+      <ExistingObjectReplication><Status>Enabled</Status></ExistingObjectReplication>
       <Destination><Bucket>arn:aws:s3:::copy</Bucket><StorageClass>%s</StorageClass></Destination>
       </Rule></ReplicationConfiguration>""";
 
@@ -150,10 +151,7 @@ class LostContentIT {
     assertThat(site.send(completion).text()).contains("InvalidPart");
     assertThat(site.must(Call.s3("GET", "/files/a")).text()).isEqualTo("earlier");
     assertThat(listParts(upload)).hasSize(1).allMatch(part -> part.contains("2"));
-    if (!isCoded) {
-      assertThat(site.complaints().toString())
-          .contains("part 1 of an upload to /AUTH_main/files/a");
-    }
+    assertThat(site.complaints().toString()).contains("part 1 of an upload to /AUTH_main/files/a");
 
     putPart(upload, 1, BYTES);
     assertThat(listParts(upload)).hasSize(2);
@@ -218,6 +216,8 @@ class LostContentIT {
     }
     site.live(Duration.ofDays(14));
 
+    assertThat(site.complaints().toString())
+        .contains("/AUTH_main/files/CODED,", "/AUTH_main/files/CODED_PARTS");
     assertThat(site.fsck("files", "--json").findings())
         .contains(
             "lost files/BLOB",
@@ -303,9 +303,15 @@ class LostContentIT {
     forms.forEach(form -> store(form, "/sent/" + form, headers));
     Set<Path> ofSource = blobs();
     site.must(Call.s3("PUT", "/sent?replication").document(RULES, storageClass));
-    resync();
+    await(
+        () ->
+            forms.stream()
+                .allMatch(one -> site.send(Call.swift("HEAD", "/copy/" + one)).isSuccess()));
+    awaitWalk();
     String versions = site.must(Call.s3("GET", "/copy?versions")).text();
-    for (Path blob : Sets.difference(blobs(), ofSource)) {
+    Set<Path> ofDestination = Sets.difference(blobs(), ofSource);
+    assertThat(ofDestination).hasSizeGreaterThanOrEqualTo(forms.size());
+    for (Path blob : ofDestination) {
       byte[] stored = Files.readAllBytes(blob);
       stored[stored.length / 2] ^= 1;
       Files.write(blob, stored);

@@ -1,7 +1,9 @@
 package org.martlet.objectserver.server.peer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.martlet.common.fragment.FragmentHint;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
@@ -12,6 +14,7 @@ import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.RepairQueue;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -63,10 +66,21 @@ public final class RepairHandler {
   static CompletableFuture<Response> losses(Device device) {
     return device
         .lane()
-        .call(() -> device.store().losses().first(LossReport.MAX_VERSIONS))
-        .thenApply(
-            first ->
-                Response.json(new LossReport(first.stream().map(RepairHandler::lost).toList())));
+        .call(
+            () -> {
+              List<ObjectRecord> records = device.store().losses().first(LossReport.MAX_VERSIONS);
+              List<String> fragments = new ArrayList<>();
+              for (FragmentHint hint : device.fragments().hints().damaged()) {
+                if (device
+                    .store()
+                    .lookup(FragmentRecords.key(hint.policy(), hint.name()))
+                    .isEmpty()) {
+                  fragments.add(hint.name().toString());
+                }
+              }
+              return Response.json(
+                  new LossReport(records.stream().map(RepairHandler::lost).toList(), fragments));
+            });
   }
 
   private static LossReport.Version lost(ObjectRecord record) {
