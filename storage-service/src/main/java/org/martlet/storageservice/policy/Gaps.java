@@ -19,7 +19,7 @@ final class Gaps {
   private static final Pattern STRAY_SLASH = Pattern.compile("^/|//|\\\\|/\\.\\.?/");
   private static final Pattern ENCODED = Pattern.compile("%[0-9A-Fa-f]{2}");
   private static final Pattern BROKEN_VARIABLE =
-      Pattern.compile("(?i)(?<!\\$\\{)(aws|jwt|ldap):|\\$\\(|(?<!\\$)\\{.*\\}");
+      Pattern.compile("(?i)(?<!\\$\\{)(aws|jwt|ldap):|\\$\\(|(?<!\\$)\\{[^{}]*+\\}");
 
   private final Statement statement;
   private final List<Template> patterns;
