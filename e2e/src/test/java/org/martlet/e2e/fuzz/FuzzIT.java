@@ -51,7 +51,7 @@ class FuzzIT {
 
   private static final Pattern TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
   private static final Pattern TOKEN = Pattern.compile("(?i)x-auth-token: (\\S+)");
-  private static final Pattern BLAMES_THE_SERVER =
+  static final Pattern BLAMES_THE_SERVER =
       Pattern.compile("50[02347] (Internal|Bad G|Service|Gateway|Insuff)|Exception|\\tat org");
 
   /// A leaked buffer is an error in the log.

@@ -31,8 +31,19 @@ final class S3Signer {
   private final String time =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'")
           .format(Instant.now().atOffset(ZoneOffset.UTC));
-  private final String scope = time.substring(0, 8) + "/" + REGION + "/s3/aws4_request";
-  private final byte[] key = key();
+  private final String keyId;
+  private final String scope;
+  private final byte[] key;
+
+  S3Signer() {
+    this("s3", KEY, SECRET);
+  }
+
+  S3Signer(String service, String keyId, String secret) {
+    this.keyId = keyId;
+    this.scope = String.join("/", time.substring(0, 8), REGION, service, "aws4_request");
+    this.key = key(service, secret);
+  }
 
   /// How a body comes.
   enum Form {
@@ -95,7 +106,7 @@ final class S3Signer {
     shot.with(
         "Authorization",
         "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-            .formatted(KEY, scope, names, signature));
+            .formatted(keyId, scope, names, signature));
     return shot.body(form.isFramed() ? framed(form, content, signature) : content);
   }
 
@@ -103,13 +114,30 @@ final class S3Signer {
   Shot url(String method, String path, Map<String, String> query, String expires) {
     Map<String, String> all = new TreeMap<>(query);
     all.put("X-Amz-Algorithm", "AWS4-HMAC-SHA256");
-    all.put("X-Amz-Credential", KEY + "/" + scope);
+    all.put("X-Amz-Credential", keyId + "/" + scope);
     all.put("X-Amz-Date", time);
     all.put("X-Amz-Expires", expires);
     all.put("X-Amz-SignedHeaders", "host");
     TreeMap<String, String> host = new TreeMap<>(Map.of("host", "localhost"));
     String signature = signature(method, path, query(all), host, "UNSIGNED-PAYLOAD");
     return new Shot(method + " " + target(path, query(all)) + "&X-Amz-Signature=" + signature);
+  }
+
+  /// The fields that sign a browser's form.
+  ///
+  /// @param policy in Base64
+  Map<String, String> formFields(String policy) {
+    return Map.of(
+        "policy",
+        policy,
+        "x-amz-algorithm",
+        "AWS4-HMAC-SHA256",
+        "x-amz-credential",
+        keyId + "/" + scope,
+        "x-amz-date",
+        time,
+        "x-amz-signature",
+        HexFormat.of().formatHex(hmac(key, policy)));
   }
 
   private String signature(
@@ -200,9 +228,9 @@ final class S3Signer {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  private byte[] key() {
-    byte[] ofDay = hmac(bytes("AWS4" + SECRET), time.substring(0, 8));
-    return hmac(hmac(hmac(ofDay, REGION), "s3"), "aws4_request");
+  private byte[] key(String service, String secret) {
+    byte[] ofDay = hmac(bytes("AWS4" + secret), time.substring(0, 8));
+    return hmac(hmac(hmac(ofDay, REGION), service), "aws4_request");
   }
 
   private static String sha256(byte[] content) {

@@ -1,5 +1,6 @@
 package org.martlet.e2e.fuzz;
 
+import com.google.common.primitives.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +29,14 @@ final class Shot {
 
   Shot body(String text) {
     return body(text.getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  /// The request with a correct frame.
+  byte[] bytes() {
+    List<String> head = new ArrayList<>(List.of(line + " HTTP/1.1", "Host: localhost"));
+    head.addAll(fields);
+    head.add("Content-Length: " + body.length + "\r\n\r\n");
+    return Bytes.concat(String.join("\r\n", head).getBytes(StandardCharsets.ISO_8859_1), body);
   }
 
   /// Now and then the frame is wrong, too.
