@@ -298,7 +298,9 @@ final class DeviceOpening {
     if (replay.records() > 0 || rebuilds || computed) {
       index.flush();
     }
-    gaps.forgetFilled();
+    if (!health.isIndexScratch()) {
+      gaps.forgetFilled();
+    }
 
     Sequences sequences = new Sequences(1 + lastEpoch(index.position(), log, noted));
     BlobIds blobIds = new BlobIds(uploads, blobs, sequences, format);
