@@ -3,7 +3,6 @@ package org.martlet.launcher.store.steps;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -223,10 +222,7 @@ final class LifecycleTrials {
     setRules();
     client.must(Call.swift("POST", archived).with("X-History-Location", "trials"));
     client.stage.world.leap(Duration.ofMinutes(2));
-    Instant then = client.stage.clocks.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
-    client.must(
-        Call.admin("POST", "/buckets/restores?account=AUTH_main&bucket=" + restored.substring(1))
-            .document("{'to': '%s'}", then));
+    client.must(VersioningTrials.restore(client, restored));
     client.stage.services.run(Service.RESTORE_JOB, client.stage.site.machines);
     client.waitUntilShortlyBefore(twoDaysOld);
     runAndCheck(control);

@@ -32,11 +32,13 @@ final class MirrorTrial {
   void play() throws IOException {
     Call end = Call.s3("DELETE", source + "?replication");
     client.atEnd(end);
-    client.must(
-        Call.s3("PUT", source + "?replication")
-            .document(
-                "<ReplicationConfiguration><Role/>%s%s</ReplicationConfiguration>",
-                rule(1, "r-", "Enabled"), rule(2, "k-", "Disabled")));
+    for (TrialBucket weaker : List.of(TrialBucket.PLAIN, TrialBucket.VERSIONED)) {
+      client.refused(
+          Safeguard.A_MIRROR_NEEDS_VERSIONING_AND_LOCKS_AT_ITS_DESTINATION,
+          replicationTo(client.stage.trials.open(weaker, client)),
+          400);
+    }
+    client.must(replicationTo(destination));
     Victims unconsented = store("r-");
     Victims unruled = store("k-");
     TrialObject lockedThere = client.put(source + "/r-locked-there");
@@ -73,13 +75,20 @@ final class MirrorTrial {
     client.stage.mirror.send();
   }
 
-  private String rule(int priority, String prefix, String removals) {
+  private Call replicationTo(String bucket) {
+    return Call.s3("PUT", source + "?replication")
+        .document(
+            "<ReplicationConfiguration><Role/>%s%s</ReplicationConfiguration>",
+            rule(1, "r-", "Enabled", bucket), rule(2, "k-", "Disabled", bucket));
+  }
+
+  private static String rule(int priority, String prefix, String removals, String bucket) {
     return """
         <Rule><Status>Enabled</Status><Priority>%d</Priority><Filter><Prefix>%s</Prefix></Filter>
         <DeleteMarkerReplication><Status>Enabled</Status></DeleteMarkerReplication>
         <DeleteReplication><Status>%s</Status></DeleteReplication>
         <Destination><Bucket>arn:aws:s3:::%s</Bucket></Destination></Rule>"""
-        .formatted(priority, prefix, removals, destination.substring(1));
+        .formatted(priority, prefix, removals, bucket.substring(1));
   }
 
   private Victims store(String prefix) {

@@ -1,5 +1,7 @@
 package org.martlet.launcher.store.steps;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ record VersioningTrials(TrialClient client) {
   void versioning() {
     String bucket = TrialBucket.PLAIN.create(client, "versions");
     TrialObject unversioned = client.store(bucket + "/a", Map.of());
+    client.refused(Safeguard.A_RESTORE_NEEDS_VERSIONING, restore(client, bucket), 409);
     setVersioning(bucket, true);
     client.must(Call.s3("PUT", bucket));
     replacements(client, unversioned).forEach(client::send);
@@ -45,8 +48,16 @@ record VersioningTrials(TrialClient client) {
     client.stay(Safeguard.VERSIONING_KEEPS_WHAT_IS_REPLACED, renamed);
     TrialObject versioned = client.store(bucket + "/d", Map.of());
     setVersioning(bucket, false);
+    client.refused(Safeguard.A_RESTORE_NEEDS_VERSIONING, restore(client, bucket), 409);
     replacements(client, versioned).forEach(client::send);
     client.stay(Safeguard.SUSPENDED_VERSIONING_KEEPS_EARLIER_VERSIONS, versioned);
+  }
+
+  /// The request to put a bucket back by a minute.
+  static Call restore(TrialClient client, String bucket) {
+    Instant then = client.stage.clocks.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
+    return Call.admin("POST", "/buckets/restores?account=AUTH_main&bucket=" + bucket.substring(1))
+        .document("{'to': '%s'}", then);
   }
 
   private void setVersioning(String bucket, boolean isEnabled) {
