@@ -28,13 +28,14 @@ class RemedyTableIT {
       List.of(
           "one-disk/orderly/(entry-body/flipped|blob/(flipped|away)|summaries/flipped)/all",
           "one-disk/orderly/((listings|notes|identity|cluster-file)/lost|key-file/flipped)/all",
-          "one-disk/crash/(entry-(header|name)/garbled|(index|listings|last-pass)/flipped)/all",
+          "one-disk/crash/(entry-(header|name)/(flipped|garbled)|volume/lost)/all",
+          "one-disk/crash/(index|listings|last-pass)/flipped/all",
           "one-disk/orderly/blob/flipped/multipart",
           "one-of-three/orderly/((key-file|cluster-file)/flipped|whole-disk/lost)/all",
           "one-of-three/crash/(entry-header/garbled|(volume|fragment)/lost)/all",
-          "all-of-three/orderly/blob/flipped/all",
+          "all-of-three/orderly/(blob|fragment)/flipped/all",
           "source/orderly/blob/flipped/all",
-          "destination/orderly/entry-name/garbled/all");
+          "destination/orderly/((entry-body|blob)/flipped|entry-name/garbled)/all");
 
   private StoredState state;
 
