@@ -95,8 +95,8 @@ public record ContainerServerConfig(
       String host, int containerPort, int accountPort, Path root) {
     ServerTimeouts timeouts = ServerTimeouts.DEFAULT.withGrace(ServerTimeouts.USUAL_GRACE);
     return new ContainerServerConfig(
-        HttpServerConfig.on(host, containerPort).withTimeouts(timeouts),
-        HttpServerConfig.on(host, accountPort).withTimeouts(timeouts),
+        Listeners.on(host, containerPort, timeouts, HttpServerConfig.DEFAULT_CONNECTIONS),
+        Listeners.on(host, accountPort, timeouts, HttpServerConfig.DEFAULT_CONNECTIONS),
         ServerTlsConfig.NONE,
         ServedDevices.in(root),
         RequestLimits.DEFAULT,
