@@ -53,13 +53,21 @@ public record LocalVersions(
       return state;
     }
     // Only the row shows the old id of a delete marker.
-    var above =
-        new VersionId(new Timestamp(version.moment().ticks(), version.moment().offset() + 1));
-    return rowAfter(above)
-        .filter(row -> row.version().equals(version.toString()))
+    return rowOf(version)
         .map(row -> state.withForeignId(row.foreignId()))
         .orElseThrow(
             () -> new Failure(Failure.Kind.UNAVAILABLE, "A delete marker is not listed yet."));
+  }
+
+  @Override
+  public boolean isListed(VersionId version) throws InterruptedException {
+    return !version.isNull() && rowOf(version).isPresent();
+  }
+
+  private Optional<S3Row> rowOf(VersionId version) throws InterruptedException {
+    var above =
+        new VersionId(new Timestamp(version.moment().ticks(), version.moment().offset() + 1));
+    return rowAfter(above).filter(row -> row.version().equals(version.toString()));
   }
 
   @Override

@@ -22,6 +22,9 @@ public interface NameRecords {
   /// That state, or a later one.
   VersionState describe(VersionId version, ObjectHead seen) throws InterruptedException;
 
+  /// Whether the listing has a version or a delete marker other than `null`.
+  boolean isListed(VersionId version) throws InterruptedException;
+
   /// The next older version, if it has a body.
   Optional<VersionId> bodyBelow(VersionId version) throws InterruptedException;
 

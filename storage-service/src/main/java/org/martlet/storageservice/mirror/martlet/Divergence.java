@@ -63,6 +63,9 @@ record Divergence(Kind kind, Timestamp standIn) {
     if (twin.exists() && VersionState.placeOf(twin.head()).isAfter(since)) {
       throw Delivery.changed();
     }
+    if (isLostHere(here, twin)) {
+      return of(Kind.ORPHAN, next);
+    }
     // The ticks also match the substitute for a delete marker.
     boolean isOurs =
         (twin.head().isKnown() && !isOtherNull)
@@ -82,6 +85,17 @@ record Divergence(Kind kind, Timestamp standIn) {
     String id = here.bucket().header(ListingAttributes.BUCKET_ID);
     boolean isOrphan = !isChosenThere && there.from().filter(from -> from.equals(id)).isPresent();
     return of(isOrphan ? Kind.ORPHAN : Kind.OWN, next);
+  }
+
+  /// A removal takes the row out of the listing. So a listed version without any record is lost.
+  private static boolean isLostHere(Sighting here, Identity.Twin twin) throws InterruptedException {
+    if (twin.head().isKnown() || !here.records().isListed(twin.version())) {
+      return false;
+    }
+    if (here.records().look(Optional.of(twin.version())).isKnown()) {
+      throw Delivery.changed();
+    }
+    return true;
   }
 
   /// Every tombstone lasts for a day.

@@ -297,6 +297,11 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
   }
 
   @Override
+  public boolean isListed(VersionId version) {
+    return !version.isNull() && Sighting.exists(look(Optional.of(version)));
+  }
+
+  @Override
   public Optional<VersionId> bodyBelow(VersionId version) {
     reads++;
     Timestamp place = version.isNull() ? head(version).data() : version.moment();
