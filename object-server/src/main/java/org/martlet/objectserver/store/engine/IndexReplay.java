@@ -172,9 +172,9 @@ final class IndexReplay implements VolumeScanner.Visitor {
   /// when its loss record learns the name.
   private boolean isLoss(ObjectKey key, @Nullable IndexEntry before, IndexEntry entry)
       throws IOException {
-    boolean wasLost = (before != null && before.isLoss()) || survivors.contains(key);
+    boolean mayBeUpload = key.isOwn() && before != null && before.isLive();
     try {
-      return ((key.isFragment() || wasLost) && !entry.isPresent())
+      return ((key.isFragment() || mayBeUpload) && !entry.isPresent())
           ? new RecordReader(volumes).readKind(key, entry.record()) == RecordKind.QUARANTINE
           : entry.isLoss();
     } catch (MalformedRecord damaged) {
