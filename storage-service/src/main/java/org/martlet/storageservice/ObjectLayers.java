@@ -207,7 +207,7 @@ public record ObjectLayers(
   /// Mends versions with the bytes of other stores.
   public ContentRepair repair() {
     return new ContentRepair(
-        coding.writer().cluster(), coding.policies().access(), foreign, stored);
+        coding.writer().cluster(), coding.policies().access(), foreign, stored, heap);
   }
 
   /// The storage classes that users may choose.

@@ -17,12 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.remote.ListedVersion;
@@ -34,6 +36,8 @@ import org.martlet.remote.VersionMarker;
 import org.martlet.storageservice.checksum.ChecksumAlgorithm;
 import org.martlet.storageservice.checksum.Hasher;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.SharedMemory;
+import org.martlet.storageservice.content.ContentRepair;
 import org.martlet.storageservice.copy.ByteSample;
 import org.martlet.storageservice.copy.Comparison;
 import org.martlet.storageservice.copy.Comparison.Kind;
@@ -233,6 +237,27 @@ class ImportedContentIT extends ImportCase {
     assertThat(s3("/o?versionId=id")).isEqualTo(body);
     assertThat(s3("/o?tagging")).contains("mine");
     assertThat(repair("o").stored()).isZero();
+  }
+
+  @Test
+  void aRepairReadsNoManifestWithoutMemoryForIt() throws Exception {
+    begin(Source.Api.S3);
+    put("o", "null", OLD, BODY).inParts(3, 4);
+    copy("o");
+    ObjectPath path = ObjectPath.object(bucket.account(), bucket.container(), "o");
+    ObjectHead head = service.copies().writes().look(caller(), path, Optional.empty());
+    ContentRepair usual = service.layers().repair();
+    var starved =
+        new ContentRepair(
+            usual.cluster(),
+            usual.access(),
+            usual.versions(),
+            usual.unmetered(),
+            new SharedMemory(16));
+
+    usual.store(caller(), path, head, 1, Body.empty());
+    assertThatThrownBy(() -> starved.store(caller(), path, head, 1, Body.empty()))
+        .hasMessageContaining("no memory");
   }
 
   private void tag(String name) throws Exception {

@@ -20,6 +20,8 @@ import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.ManifestEntry;
 import org.martlet.storageservice.object.ForeignWrites;
@@ -41,11 +43,18 @@ import org.martlet.storageservice.seal.Encryption;
 ///
 /// @param unmetered below quotas, since a manifest counts its parts already
 public record ContentRepair(
-    StorageCluster cluster, ObjectAccess access, ForeignWrites versions, Objects unmetered) {
+    StorageCluster cluster,
+    ObjectAccess access,
+    ForeignWrites versions,
+    Objects unmetered,
+    SharedMemory heap) {
   /// The piece of an object that has no parts: its erasure-coded body.
   public static final int BODY = 0;
 
   private static final int MAX_MANIFEST = 32 << 20;
+
+  /// The text of a manifest takes so many times its length while it is parsed.
+  private static final int PARSED = 4;
 
   /// The damage outside the record of a version. It costs nothing if the record has all the bytes.
   ///
@@ -79,13 +88,16 @@ public record ContentRepair(
     if (damage != Kind.PART_LOST) {
       return damage == Kind.FRAGMENTS_LOST ? List.of(BODY) : List.of();
     }
-    List<VersionAddress> parts =
-        Lists.transform(parts(open(caller, path, head)), part -> address(path, part));
-    Set<VersionAddress> lost = Maps.filterValues(check(caller).of(parts), Kind::isDamage).keySet();
-    return IntStream.rangeClosed(1, parts.size())
-        .filter(number -> lost.contains(parts.get(number - 1)))
-        .boxed()
-        .toList();
+    try (SharedMemory.Part memory = memory(path)) {
+      List<VersionAddress> parts =
+          Lists.transform(parts(open(caller, path, head), memory), part -> address(path, part));
+      Set<VersionAddress> lost =
+          Maps.filterValues(check(caller).of(parts), Kind::isDamage).keySet();
+      return IntStream.rangeClosed(1, parts.size())
+          .filter(number -> lost.contains(parts.get(number - 1)))
+          .boxed()
+          .toList();
+    }
   }
 
   /// Stores a piece again, unless it can be read.
@@ -101,11 +113,7 @@ public record ContentRepair(
         return;
       }
       Found manifest = open(caller, path, head);
-      List<ManifestEntry.Segment> parts = parts(manifest);
-      if (piece < 1 || piece > parts.size()) {
-        throw new Failure(Failure.Kind.INVALID, "The version has no part " + piece + ".");
-      }
-      ManifestEntry.Segment part = parts.get(piece - 1);
+      ManifestEntry.Segment part = part(manifest, piece);
       if (check(caller).of(address(path, part)).filter(Kind::isDamage).isPresent()) {
         storePart(caller, manifest, part, bytes);
       }
@@ -131,9 +139,27 @@ public record ContentRepair(
     return versions.read(caller, path, Reading.content().withVersion(head.version()));
   }
 
+  private ManifestEntry.Segment part(Found manifest, int number) {
+    try (SharedMemory.Part memory = memory(manifest.path())) {
+      List<ManifestEntry.Segment> parts = parts(manifest, memory);
+      if (number < 1 || number > parts.size()) {
+        throw new Failure(Failure.Kind.INVALID, "The version has no part " + number + ".");
+      }
+      return parts.get(number - 1);
+    }
+  }
+
+  private SharedMemory.Part memory(ObjectPath path) {
+    return heap.part(Payer.writersOf(path.account()));
+  }
+
   /// None unless it is the manifest of a multipart object.
-  private static List<ManifestEntry.Segment> parts(Found manifest) {
+  private static List<ManifestEntry.Segment> parts(Found manifest, SharedMemory.Part memory) {
     try (BlockingBody text = new BlockingBody(manifest.body())) {
+      if (!memory.take(PARSED * Math.max(0, manifest.body().length()))) {
+        throw new Failure(
+            Failure.Kind.RIVAL, "There is no memory for the manifest now. Try again.");
+      }
       return Attributes.isMadeOfParts(manifest.attributes())
           ? LargeObjects.entries(text.readAll(MAX_MANIFEST)).stream()
               .map(ManifestEntry.Segment.class::cast)
