@@ -199,11 +199,22 @@ public final class HomeRepair {
                     .isPresent());
   }
 
+  /// Names the readable keys, certificates and settings of a home that a copy does not have.
+  public static List<String> differences(Home home, Home copy) throws IOException {
+    return names(home)
+        .filter(name -> name.matches("(etc/.*\\.(toml|json)|(keys|tls)/.*)"))
+        .filter(name -> checksum(home, name).isPresent())
+        .filter(name -> !checksum(home, name).equals(checksum(copy, name)))
+        .toList();
+  }
+
+  private static Optional<String> checksum(Home place, String name) {
+    return new HomeFile(place, name).read().map(file -> file.entry().sha256());
+  }
+
   /// Changes whenever a file with secrets does. It reads a few kilobytes.
   public static List<String> checksumsOfSecrets(Home home) {
-    return SECRETS.stream()
-        .map(name -> new HomeFile(home, name).read().map(file -> file.entry().sha256()).orElse(""))
-        .toList();
+    return SECRETS.stream().map(name -> checksum(home, name).orElse("")).toList();
   }
 
   private static boolean isWellFormed(HomeFile file) {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.HttpHandler;
@@ -20,6 +23,7 @@ import org.martlet.control.layout.LayoutFile;
 import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeCopies;
+import org.martlet.control.machine.HomeRepair;
 import org.martlet.control.machine.Machine;
 import org.martlet.control.machine.MachineDisk;
 import org.martlet.control.machine.OldHome;
@@ -95,7 +99,7 @@ final class HomeFailover {
   private synchronized Response moveOnRequest() {
     try {
       keeper.keep();
-      move("is to be closed");
+      move("is to be closed", upToDate(home, otherDisks()));
       return Response.text(200, home.root().toString());
     } catch (IOException | UserMistake e) {
       return Response.text(409, Failures.inWords(e));
@@ -111,7 +115,7 @@ final class HomeFailover {
     Optional<String> failure = diskOf(home, machine).flatMap(this::whyFailed);
     try {
       if (failure.isPresent()) {
-        move(failure.get());
+        move(failure.get(), otherDisks());
       }
       hasComplained = false;
     } catch (IOException | UserMistake e) {
@@ -127,15 +131,39 @@ final class HomeFailover {
         .or(() -> Optional.of("takes no writes").filter(why -> !Files.isWritable(home.root())));
   }
 
-  private void move(String why) throws IOException {
+  /// The disks that have a copy from which the server could go on.
+  private List<Path> otherDisks() {
+    return machine.disks().stream()
+        .filter(disk -> !home.root().startsWith(disk.path()))
+        .filter(disk -> Disks.whyMissing(machine, disk).isEmpty())
+        .map(MachineDisk::path)
+        .filter(disk -> Files.isWritable(HomeCopies.on(disk).root()))
+        .toList();
+  }
+
+  /// Selects the disks whose copies have all keys and settings of a home that still works.
+  ///
+  /// @throws IOException if every copy lacks some
+  static List<Path> upToDate(Home home, List<Path> disks) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Set<String> lacking = new TreeSet<>();
+    for (Path disk : disks) {
+      List<String> differing = HomeRepair.differences(home, HomeCopies.on(disk));
+      lacking.addAll(differing);
+      if (differing.isEmpty()) {
+        found.add(disk);
+      }
+    }
+    if (found.isEmpty() && !lacking.isEmpty()) {
+      throw new IOException(
+          "no copy has the present %s: correct mistakes in the settings, or free some space on another disk"
+              .formatted(String.join(", ", lacking)));
+    }
+    return found;
+  }
+
+  private void move(String why, List<Path> disks) throws IOException {
     Path before = home.root();
-    List<Path> disks =
-        machine.disks().stream()
-            .filter(disk -> !before.startsWith(disk.path()))
-            .filter(disk -> Disks.whyMissing(machine, disk).isEmpty())
-            .map(MachineDisk::path)
-            .filter(disk -> Files.isWritable(HomeCopies.on(disk).root()))
-            .toList();
     Home copy =
         HomeCopies.newest(disks)
             .orElseThrow(() -> new IOException("no other disk has a copy of the home"));

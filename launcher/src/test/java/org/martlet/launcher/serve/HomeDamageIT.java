@@ -1,6 +1,7 @@
 package org.martlet.launcher.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -414,6 +415,24 @@ class HomeDamageIT {
     String keys = Files.readString(home.keyFile());
     Fault.ROT.strike(home.keyFile());
     assertThat(HomeCopies.mendedIfChanged(home).keyFile()).hasContent(keys);
+  }
+
+  @Test
+  void aHomeThatWorksIsNotLeftForACopyThatLacksAKeyOrAnEdit() throws Exception {
+    found(3, true);
+    List<Path> others = disks.subList(1, 3);
+    KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
+    assertThatThrownBy(() -> HomeFailover.upToDate(home, others))
+        .hasMessageContaining("keys/master-keys");
+
+    keep(home);
+    Fault.ROT.strike(HomeCopies.on(others.getFirst()).keyFile());
+    assertThat(HomeFailover.upToDate(home, others)).containsExactly(others.getLast());
+
+    edit(home.file(ConfigRole.PROXY_SERVER), text -> text + "oops = 1\n");
+    keep(home);
+    assertThatThrownBy(() -> HomeFailover.upToDate(home, others))
+        .hasMessageContaining("etc/proxy-server.toml");
   }
 
   private Path given(Path named) {
