@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// result.
 ///
 /// Threads: any; one call a second blocks on the device, and the first calls wait for the first
-/// result. A call that gives up [Ballast] blocks, too.
+/// result. A call that gives up [ReserveFiles] blocks, too.
 public final class SpaceGauge {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceGauge.class);
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
@@ -187,7 +187,7 @@ public final class SpaceGauge {
   }
 
   /// Whether a use has room for this many more bytes, by the last result. It blocks only for a
-  /// deletion or the like, for which it gives up ballast.
+  /// deletion or the like, for which it gives up reserve files.
   public boolean hasRoom(SpaceUse use, long bytes) {
     Measure known = lastFor(use, bytes);
     return noted(known, use, bytes, fits(known, use, bytes, takenSince.get()));
@@ -213,8 +213,8 @@ public final class SpaceGauge {
         || measureNow().room(use) >= 0;
   }
 
-  /// Measures the room for compaction and databases, and gives up any ballast while that is less
-  /// than wanted; blocks.
+  /// Measures the room for compaction and databases, and gives up any reserve files while that is
+  /// less than wanted; blocks.
   ///
   /// @return bytes; negative if they may write nothing
   public long makeRoom(long wanted) {
@@ -229,18 +229,18 @@ public final class SpaceGauge {
       level(FRESH_FOR_WAY_OUT_NANOS);
     }
     long taken = use == SpaceUse.CLEANUP ? takenSince.get() : 0;
-    return release(last, use.keptBallast(), use, bytes + taken);
+    return release(last, use.keptReserveFiles(), use, bytes + taken);
   }
 
   private Measure release(Measure known, int kept, SpaceUse use, long bytes) {
     if (!known.isExhausted() && known.suffices(use, bytes)) {
       return known;
     }
-    Ballast ballast = new Ballast(disk, root);
+    ReserveFiles reserveFiles = new ReserveFiles(disk, root);
     // A full quota need not show in the measurement.
     int least = known.isExhausted() ? 1 : 0;
     boolean hasReleased =
-        ballast.release(kept, least, space -> known.with(space).suffices(use, bytes));
+        reserveFiles.release(kept, least, space -> known.with(space).suffices(use, bytes));
     // Another thread or server may have made room since the last measurement.
     return hasReleased || !known.isExhausted() ? measureNow() : known;
   }

@@ -31,8 +31,8 @@ public enum SpaceUse {
   /// half of what deletions leave.
   CLUSTER;
 
-  /// A disk that another program has filled has only its [Ballast], which is far less than the hard
-  /// reserve of a large disk.
+  /// A disk that another program has filled has only its [ReserveFiles], which are far less than
+  /// the hard reserve of a large disk.
   private static final long LAST_BYTES = 512 << 10;
 
   /// The one of both that may take more.
@@ -40,14 +40,14 @@ public enum SpaceUse {
     return compareTo(other) >= 0 ? this : other;
   }
 
-  /// Whether it is one of the ways out of a full disk, for which that gives up ballast.
+  /// Whether it is one of the ways out of a full disk, for which that gives up reserve files.
   boolean isWayOut() {
     return compareTo(CLEANUP) >= 0;
   }
 
-  /// How many files of the ballast it must leave. The last half is for compaction and databases.
-  int keptBallast() {
-    return this == CLEANUP ? Ballast.FILES * 3 / 4 : Ballast.FILES / 2;
+  /// How many reserve files it must leave. The last half is for compaction and databases.
+  int keptReserveFiles() {
+    return this == CLEANUP ? ReserveFiles.FILES * 3 / 4 : ReserveFiles.FILES / 2;
   }
 
   /// How much it must leave of the room that the databases want.

@@ -9,7 +9,7 @@ import tools.jackson.databind.annotation.JsonNaming;
 /// @param volumeBytes the size of that volume
 /// @param walkedBytes how much of that volume was rewritten
 /// @param movedBytes bytes of bodies that were written again
-/// @param freedBytes bytes of volumes that were removed
+/// @param freedBytes bytes of volumes that were removed, or cut off volumes
 /// @param removedVolumes how many volumes were removed
 /// @param failedVolumes volumes that cannot be read, and are left alone until the device is next
 ///     opened
@@ -45,27 +45,19 @@ public record CompactionReport(
         failedVolumes);
   }
 
+  /// Counts the bytes that were cut off a volume which stays.
   public CompactionReport freed(long bytes) {
-    return new CompactionReport(
-        volume,
-        volumeBytes,
-        walkedBytes,
-        movedBytes,
-        freedBytes + bytes,
-        removedVolumes + 1,
-        failedVolumes);
+    return freed(bytes, removedVolumes);
   }
 
-  /// Counts the bytes that were cut off a volume which stays.
-  public CompactionReport cut(long bytes) {
+  /// Counts a volume of this size that was removed.
+  public CompactionReport removed(long bytes) {
+    return freed(bytes, removedVolumes + 1);
+  }
+
+  private CompactionReport freed(long bytes, long removed) {
     return new CompactionReport(
-        volume,
-        volumeBytes,
-        walkedBytes,
-        movedBytes,
-        freedBytes + bytes,
-        removedVolumes,
-        failedVolumes);
+        volume, volumeBytes, walkedBytes, movedBytes, freedBytes + bytes, removed, failedVolumes);
   }
 
   public CompactionReport failed(int volumes) {

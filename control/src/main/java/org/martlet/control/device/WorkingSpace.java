@@ -2,11 +2,11 @@ package org.martlet.control.device;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.martlet.common.disk.Ballast;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.disk.ReserveFiles;
 
-/// Sees to it that the databases of one device find room: it keeps the [Ballast] whole, gives it up
+/// Sees to it that the databases of one device find room: it keeps the [ReserveFiles] whole, gives it up
 /// for an opening, and decides when a device that has run out of space gets another one.
 ///
 /// - Time is counted in the looks of the [DeviceSlot], about one a second.
@@ -27,7 +27,7 @@ final class WorkingSpace {
 
   /// Objects and listings are opened at the same time, so this makes room for both.
   void beforeOpening(Path device) {
-    new Ballast(disk, device).release(0, WANTED_BYTES, 2 * DiskSpace.WORKING_INODES);
+    new ReserveFiles(disk, device).release(0, WANTED_BYTES, 2 * DiskSpace.WORKING_INODES);
     keep(device);
   }
 
@@ -36,7 +36,7 @@ final class WorkingSpace {
     looksUntilTry = Math.max(0, looksUntilTry - 1);
     if (--looksUntilRefill <= 0) {
       looksUntilRefill = LOOKS_BETWEEN_TRIES;
-      new Ballast(disk, device).refill();
+      new ReserveFiles(disk, device).refill();
     }
   }
 
@@ -44,8 +44,8 @@ final class WorkingSpace {
   /// that has not helped is repeated only after a while, or with twice the room.
   boolean isWorthOpening(Path device) {
     looksUntilRefill = LOOKS_BETWEEN_TRIES;
-    Ballast ballast = new Ballast(disk, device);
-    ballast.release(0, WANTED_BYTES, 2 * DiskSpace.WORKING_INODES);
+    ReserveFiles reserveFiles = new ReserveFiles(disk, device);
+    reserveFiles.release(0, WANTED_BYTES, 2 * DiskSpace.WORKING_INODES);
     DiskSpace now;
     try {
       now = disk.space(device);
@@ -60,7 +60,7 @@ final class WorkingSpace {
       return false;
     }
     // The database may need more than usual, and a full quota need not show as used space.
-    ballast.release(Ballast.FILES / 4, 0, 0);
+    reserveFiles.release(ReserveFiles.FILES / 4, 0, 0);
     atLastTry = now;
     looksUntilTry = LOOKS_BETWEEN_TRIES;
     return true;

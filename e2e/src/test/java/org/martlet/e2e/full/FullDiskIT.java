@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.device.Database;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.disk.ReserveFiles;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
@@ -210,7 +211,7 @@ class FullDiskIT {
     List<String> names = putUntilRefused(SMALL, 20);
     delete(names, 1);
     machine.kill();
-    Database.removeTree(new RealDisk(), disk.resolve("ballast"));
+    Database.removeTree(new RealDisk(), disk.resolve(ReserveFiles.DIRECTORY));
     takeAllBytes("foreign");
 
     start();

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.martlet.common.device.Database;
-import org.martlet.common.disk.Ballast;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.disk.ReserveFiles;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
 
@@ -30,12 +30,12 @@ final class SmallDisks implements AutoCloseable {
     return disks.getLast().mountPoint();
   }
 
-  /// Adds foreign files that leave this share of a disk free. The ballast goes, too: the server
-  /// would give it up, and so change that share.
+  /// Adds foreign files that leave this share of a disk free. The reserve files go, too: the
+  /// server would give them up, and so change that share.
   void fill(int disk, double percent) throws IOException {
     Path directory = disks.get(disk).mountPoint();
     fill(directory, percent);
-    Database.removeTree(new RealDisk(), directory.resolve(Ballast.DIRECTORY));
+    Database.removeTree(new RealDisk(), directory.resolve(ReserveFiles.DIRECTORY));
     fill(directory, percent);
   }
 

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.martlet.common.device.Database;
-import org.martlet.common.disk.Ballast;
 import org.martlet.common.disk.RealDisk;
+import org.martlet.common.disk.ReserveFiles;
 import org.martlet.e2e.Ext4Image;
 import org.martlet.e2e.MartletProcess;
 
@@ -44,11 +44,11 @@ final class Disk implements AutoCloseable {
     image = Ext4Image.create(file, directory, SIZE, "defaults");
   }
 
-  /// Takes all space but so many bytes with a file that is not Martlet's. The ballast goes, too:
-  /// the server would give it up, and so change the free space.
+  /// Takes all space but so many bytes with a file that is not Martlet's. The reserve files go,
+  /// too: the server would give them up, and so change the free space.
   Path fill(long free) throws IOException {
     Path filler = directory.resolve("filler");
-    Database.removeTree(new RealDisk(), directory.resolve(Ballast.DIRECTORY));
+    Database.removeTree(new RealDisk(), directory.resolve(ReserveFiles.DIRECTORY));
     long bytes = Files.getFileStore(directory).getUsableSpace() - free;
     MartletProcess.run(List.of("fallocate", "-l", Long.toString(bytes), filler.toString()), null);
     return filler;

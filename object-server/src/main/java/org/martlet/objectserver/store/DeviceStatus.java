@@ -10,7 +10,7 @@ public sealed interface DeviceStatus {
   /// Reads and deletes. Refuses bodies until there is more space.
   record LowSpace() implements DeviceStatus {}
 
-  /// Reads, and deletes as long as its last bytes and its ballast last.
+  /// Reads, and deletes as long as its last bytes and its reserve files last.
   record Full() implements DeviceStatus {}
 
   /// A write or sync has not returned within the limit. Refuses new requests until it does.

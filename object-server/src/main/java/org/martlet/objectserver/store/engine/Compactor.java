@@ -44,7 +44,7 @@ final class Compactor {
   /// A log of up to so many full volumes is rewritten within a minute or so.
   private static final int VOLUMES_OF_SMALL_LOG = 4;
 
-  /// The room that compaction may take from the ballast.
+  /// The room that compaction may take from the reserve files.
   private static final long WORKING_ROOM = 1 << 20;
 
   /// A body stays behind if its metadata changes while it is copied.
@@ -294,7 +294,7 @@ final class Compactor {
       if (!emptyTail(volume, end, size) || !cut(volume, end)) {
         throw new VolumeRewrite.Stopped(volume);
       }
-      report = report.cut(size - end);
+      report = report.freed(size - end);
     }
   }
 
@@ -353,7 +353,7 @@ final class Compactor {
     try {
       parts.volumes().remove(volume);
       parts.health().foundMoreSpace();
-      report = report.freed(size);
+      report = report.removed(size);
       LOG.info("removed volume {}, which held only garbage: {} bytes are free again", volume, size);
     } catch (DiskOutOfHandles e) {
       throw e;

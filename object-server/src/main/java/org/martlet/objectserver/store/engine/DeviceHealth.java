@@ -265,8 +265,8 @@ final class DeviceHealth {
               name);
       case FULL ->
           LOG.error(
-              "{} is full: reads go on, and deletes while its ballast lasts; all else is refused"
-                  + " (507). Delete objects, remove what is not Martlet's, or make the file system"
+              "{} is full: reads go on, and deletes while its reserve files last; all else is"
+                  + " refused (507). Delete objects, remove what is not Martlet's, or make the file system"
                   + " larger",
               name);
       case HUNG ->
@@ -301,7 +301,8 @@ final class DeviceHealth {
     return space.roomAtAll();
   }
 
-  /// Measures the room for compaction, and gives up ballast while that is less than wanted; blocks.
+  /// Measures the room for compaction, and gives up reserve files while that is less than wanted;
+  /// blocks.
   ///
   /// @return bytes; negative if compaction may write nothing
   long makeRoom(long wanted) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.disk.SpaceGauge.Level;
 import org.martlet.common.runtime.ManualClock;
 
-/// The last room of a disk: its ballast, and its reserve of inodes.
-class BallastTest {
+/// The last room of a disk: its reserve files, and its reserve of inodes.
+class ReserveFilesTest {
   private static final Path ROOT = Path.of("/d");
   private static final int FILE_BYTES = 100_000;
   private static final long TERABYTE = 1L << 40;
@@ -24,17 +24,17 @@ class BallastTest {
   private final ManualClock clock = new ManualClock();
   private final SpaceGauge gauge = new SpaceGauge(disk, ROOT, SpaceMarks.DEFAULT, clock);
 
-  private void makeBallast() throws IOException {
-    files.createDirectory(ROOT.resolve(Ballast.DIRECTORY));
-    for (int n = 0; n < Ballast.FILES; n++) {
-      try (DiskFile file = files.create(ROOT.resolve(Ballast.DIRECTORY).resolve("" + n))) {
+  private void makeReserveFiles() throws IOException {
+    files.createDirectory(ROOT.resolve(ReserveFiles.DIRECTORY));
+    for (int n = 0; n < ReserveFiles.FILES; n++) {
+      try (DiskFile file = files.create(ROOT.resolve(ReserveFiles.DIRECTORY).resolve("" + n))) {
         file.write(ByteBuffer.allocate(FILE_BYTES), 0);
       }
     }
   }
 
   private int left() throws IOException {
-    return files.list(ROOT.resolve(Ballast.DIRECTORY)).size();
+    return files.list(ROOT.resolve(ReserveFiles.DIRECTORY)).size();
   }
 
   private void leaveNoByte() throws IOException {
@@ -49,17 +49,17 @@ class BallastTest {
   }
 
   @Test
-  void onlyWaysOutGetBallastAndDeletionsLeaveHalfOfItToCompaction() throws IOException {
-    makeBallast();
+  void onlyWaysOutGetReserveFilesAndDeletionsLeaveHalfOfThemToCompaction() throws IOException {
+    makeReserveFiles();
     leaveNoByte();
     assertThat(gauge.level()).isEqualTo(Level.FULL);
     assertThat(gauge.letIn(SpaceUse.SERVICE, 1)).isFalse();
-    assertThat(left()).isEqualTo(Ballast.FILES);
+    assertThat(left()).isEqualTo(ReserveFiles.FILES);
 
-    for (int n = 1; n <= Ballast.FILES / 2; n++) {
+    for (int n = 1; n <= ReserveFiles.FILES / 2; n++) {
       leaveNoByte();
       assertThat(gauge.letIn(SpaceUse.DELETION, 0)).isTrue();
-      assertThat(left()).isEqualTo(Ballast.FILES - n);
+      assertThat(left()).isEqualTo(ReserveFiles.FILES - n);
     }
 
     leaveNoByte();
@@ -68,13 +68,13 @@ class BallastTest {
   }
 
   @Test
-  void aFullQuotaThatTheFileSystemDoesNotShowGetsBallastToo() throws IOException {
-    makeBallast();
+  void aFullQuotaThatTheFileSystemDoesNotShowGetsReserveFilesToo() throws IOException {
+    makeReserveFiles();
     gauge.level();
     gauge.foundFull();
 
     assertThat(gauge.letIn(SpaceUse.DELETION, 0)).isTrue();
-    assertThat(left()).isEqualTo(Ballast.FILES - 1);
+    assertThat(left()).isEqualTo(ReserveFiles.FILES - 1);
   }
 
   @Test
@@ -116,15 +116,17 @@ class BallastTest {
 
   @Test
   void aRealDiskMakesTheMissingFilesAgain(@TempDir Path root) throws IOException {
-    Ballast ballast = new Ballast(new RealDisk(), root);
-    ballast.refill();
-    ballast.release(5, 0, 0);
+    ReserveFiles reserveFiles = new ReserveFiles(new RealDisk(), root);
+    reserveFiles.refill();
+    reserveFiles.release(5, 0, 0);
     assertThat(root.resolve("ballast/47")).doesNotExist();
 
-    ballast.refill();
+    reserveFiles.refill();
 
-    try (Stream<Path> made = Files.list(root.resolve(Ballast.DIRECTORY))) {
-      assertThat(made).hasSize(Ballast.FILES).allMatch(file -> file.toFile().length() > 100_000);
+    try (Stream<Path> made = Files.list(root.resolve(ReserveFiles.DIRECTORY))) {
+      assertThat(made)
+          .hasSize(ReserveFiles.FILES)
+          .allMatch(file -> file.toFile().length() > 100_000);
     }
   }
 }

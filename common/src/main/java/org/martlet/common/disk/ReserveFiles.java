@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 /// - Threads: any, also of several processes; blocks on the device.
 ///
 /// @param root the device's directory
-public record Ballast(Disk disk, Path root) {
+public record ReserveFiles(Disk disk, Path root) {
   public static final String DIRECTORY = "ballast";
   public static final int FILES = 48;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Ballast.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ReserveFiles.class);
   private static final long USUAL_BYTES = 8 << 20;
   private static final long MOST_BYTES = 256 << 20;
 
@@ -49,7 +49,7 @@ public record Ballast(Disk disk, Path root) {
         }
       }
     } catch (IOException e) {
-      LOG.debug("the ballast of {} cannot be made now", root, e);
+      LOG.debug("the reserve files of {} cannot be made now", root, e);
     }
   }
 
@@ -76,10 +76,10 @@ public record Ballast(Disk disk, Path root) {
         }
       }
     } catch (IOException e) {
-      LOG.debug("the ballast of {} cannot be given up now", root, e);
+      LOG.debug("the reserve files of {} cannot be given up now", root, e);
     }
     if (released > 0) {
-      LOG.info("{} is full, and has given up {} files of its ballast", root, released);
+      LOG.info("{} is full, and has given up {} of its reserve files", root, released);
     }
     return released > 0;
   }
