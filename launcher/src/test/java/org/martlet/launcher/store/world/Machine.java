@@ -28,6 +28,7 @@ import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Timeouts;
+import org.martlet.common.http.wire.FormerPools;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
@@ -174,6 +175,7 @@ public final class Machine {
 
   /// Does not wait until it is ready.
   public void launch() throws IOException {
+    FormerPools.awaitRoom();
     timing.loops.clear();
     chooseHome();
     Running running = new Running();

@@ -16,7 +16,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.martlet.common.disk.RealDisk;
-import org.martlet.common.http.wire.FormerPools;
 import org.martlet.control.cluster.Platform;
 
 /// What all sites of one run share: time, the network and the log.
@@ -48,7 +47,6 @@ public final class World implements AutoCloseable {
 
   /// @param root is removed at the end
   public World(Path root) {
-    FormerPools.awaitRoom();
     this.root = root;
   }
 
