@@ -91,6 +91,12 @@ public final class SwiftClient {
     return send("PUT", path, BodyPublishers.ofByteArray(body), headers);
   }
 
+  /// @param paths one on each line, as `container/object`
+  public HttpResponse<byte[]> bulkDelete(String paths) throws IOException {
+    return send(
+        "POST", "?bulk-delete", BodyPublishers.ofString(paths), "Content-Type", "text/plain");
+  }
+
   /// Asks the same proxy for something that Martlet lacks, and answers with 501.
   public HttpResponse<byte[]> unsupported() throws IOException {
     return at(URI.create(storageUrl).resolve("/").toString())

@@ -34,6 +34,10 @@ import org.martlet.storageservice.seal.Encryption;
 /// object is enough: none to the archive is needed. A copy of an encrypted object is encrypted
 /// anew, so without its key the object can be neither replaced nor restored.
 final class VersionedWrites extends ObjectLayer {
+  private static final String NO_ROOM =
+      "The disks are full, and this deletion must copy an object to or from the archive container."
+          + " Delete objects in the archive first, or end the archiving with a POST of"
+          + " X-Remove-Versions-Location to this container.";
   private static final Reading HEAD =
       Reading.head().newest().asStored(Reference.SYMLINK).withoutKeys();
 
@@ -107,7 +111,7 @@ final class VersionedWrites extends ObjectLayer {
       // Erasing the container's key must erase its archived versions, too.
       boolean isPlain = !copy.source().isEncrypted();
       NewObject version = isPlain ? copy.sameObject() : copy.sameObject().inScopeOf(path);
-      store(copy, archive.version(path, at), version);
+      store(inner, copy, archive.version(path, at), version);
       return at;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING || failure instanceof LostFailure) {
@@ -126,7 +130,7 @@ final class VersionedWrites extends ObjectLayer {
     try {
       below.write(inner, archive.version(path, at), marker, Body.empty());
     } catch (Failure failure) {
-      throw unkept(failure);
+      throw unkept(inner, failure);
     }
   }
 
@@ -186,7 +190,7 @@ final class VersionedWrites extends ObjectLayer {
       FollowUp inner, ObjectPath version, ObjectPath path, Optional<WriteCondition> condition)
       throws InterruptedException {
     try (ObjectCopy copy = open(inner, version)) {
-      store(copy, path, copy.sameObject().onlyIf(condition));
+      store(inner, copy, path, copy.sameObject().onlyIf(condition));
       return true;
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {
@@ -204,17 +208,18 @@ final class VersionedWrites extends ObjectLayer {
     }
   }
 
-  private void store(ObjectCopy copy, ObjectPath to, NewObject object) throws InterruptedException {
+  private void store(FollowUp inner, ObjectCopy copy, ObjectPath to, NewObject object)
+      throws InterruptedException {
     try {
       copy.store(to, classes.fitted(UploadNames.bucketOf(to), object));
     } catch (Failure failure) {
-      throw unkept(failure);
+      throw unkept(inner, failure);
     }
   }
 
   /// The error if a version cannot be archived; the object then stays unchanged. Its kind tells
   /// whether repeating the request may help: it does not if the archive's container is missing.
-  private static Failure unkept(Failure failure) {
+  private static Failure unkept(FollowUp inner, Failure failure) {
     if (failure instanceof KeyFailure) {
       return failure;
     }
@@ -223,7 +228,7 @@ final class VersionedWrites extends ObjectLayer {
           Archive.unusable();
       case WRONG_DIGEST, CLIENT_TOO_SLOW, CLIENT_GONE, UNAVAILABLE, RIVAL ->
           Failure.unavailable("a version was not copied to or from the archive", failure);
-      case FULL -> failure;
+      case FULL -> inner.writesForDeletion() ? new Failure(Failure.Kind.FULL, NO_ROOM) : failure;
     };
   }
 }

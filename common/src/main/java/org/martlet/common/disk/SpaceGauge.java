@@ -112,6 +112,7 @@ public final class SpaceGauge {
   private final ReentrantLock measuring = new ReentrantLock();
   private final AtomicLong takenSince = new AtomicLong();
   private final AtomicLong inodesSince = new AtomicLong();
+  private final AtomicLong markerBytes = new AtomicLong();
   private volatile Measure last;
   private volatile boolean measured;
   private volatile long databaseBytes;
@@ -196,6 +197,18 @@ public final class SpaceGauge {
   /// The same for bytes that are about to be written. If they fit, they count as used until the
   /// next measurement. Otherwise, many writes between two measurements could use up the reserve.
   public boolean letIn(SpaceUse use, long bytes) {
+    if (use != SpaceUse.MARKER) {
+      return take(use, bytes);
+    }
+    if (markerBytes.get() >= SpaceUse.markerAllowance(last.reserve(), last.hard())) {
+      return take(SpaceUse.METADATA, bytes);
+    }
+    boolean fits = take(use, bytes);
+    markerBytes.addAndGet(fits ? bytes : 0);
+    return fits;
+  }
+
+  private boolean take(SpaceUse use, long bytes) {
     Measure known = lastFor(use, bytes);
     long before =
         takenSince.getAndUpdate(taken -> fits(known, use, bytes, taken) ? taken + bytes : taken);
@@ -228,7 +241,7 @@ public final class SpaceGauge {
     if (!last.isExhausted()) {
       level(FRESH_FOR_WAY_OUT_NANOS);
     }
-    long taken = use == SpaceUse.CLEANUP ? takenSince.get() : 0;
+    long taken = use.compareTo(SpaceUse.DELETION) < 0 ? takenSince.get() : 0;
     return release(last, use.keptReserveFiles(), use, bytes + taken);
   }
 
@@ -301,7 +314,11 @@ public final class SpaceGauge {
     takenSince.set(0);
     inodesSince.set(0);
     try {
-      return measure(now, root, measureFast(now, before.fast()));
+      Measure result = measure(now, root, measureFast(now, before.fast()));
+      if (result.room(SpaceUse.METADATA) > 0) {
+        markerBytes.set(0);
+      }
+      return result;
     } catch (IOException e) {
       LOG.warn("the space on {} cannot be measured", root, e);
       return before.of(now, before.isExhausted());

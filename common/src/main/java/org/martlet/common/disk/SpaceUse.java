@@ -8,8 +8,8 @@ public enum SpaceUse {
   /// The bodies of tenants. They stop at the reserve.
   DATA,
 
-  /// The small writes of tenants, such as settings, tags, delete markers and rows. They stop
-  /// halfway between the reserve and the hard reserve.
+  /// The small writes of tenants, such as settings, tags and rows. They stop halfway
+  /// between the reserve and the hard reserve.
   METADATA,
 
   /// Keys, policies, and steps that a read needs. They go three quarters of that way.
@@ -18,9 +18,14 @@ public enum SpaceUse {
   /// The rows of listings that were lost. They go seven eighths of that way.
   REBUILD,
 
-  /// Revocations, and the steps before parts or a lockable version are deleted. They go as far, and
-  /// in any case down to the last MiB. Tenants can repeat them, but each repetition replaces a
-  /// record, so compaction gets that space back.
+  /// Deletions that add a record, such as delete markers, and the settings that lead to deletions.
+  /// They stop just before [#CLEANUP]. Tenants can send any number of them, so they share an
+  /// [allowance][#markerAllowance] once [#METADATA] has no room.
+  MARKER,
+
+  /// Revocations, and the steps before parts, a bucket or a lockable version are deleted. They go
+  /// as far as [#REBUILD], and in any case down to the last MiB. Tenants can repeat them, but each
+  /// repetition replaces a record, so compaction gets that space back.
   CLEANUP,
 
   /// Deletions of something that is there. They go down to the hard reserve, and in any case to
@@ -42,12 +47,18 @@ public enum SpaceUse {
 
   /// Whether it is one of the ways out of a full disk, for which that gives up reserve files.
   boolean isWayOut() {
-    return compareTo(CLEANUP) >= 0;
+    return compareTo(MARKER) >= 0;
   }
 
   /// How many reserve files it must leave. The last half is for compaction and databases.
   int keptReserveFiles() {
-    return this == CLEANUP ? ReserveFiles.FILES * 3 / 4 : ReserveFiles.FILES / 2;
+    return ReserveFiles.FILES * (this == MARKER ? 6 : this == CLEANUP ? 5 : 4) / 8;
+  }
+
+  /// The bytes that one server gives to [#MARKER] below the floor of [#METADATA]. The servers of
+  /// objects and of listings together stay above the floor of [#SERVICE], except on tiny disks.
+  static long markerAllowance(long reserve, long hard) {
+    return Math.max((reserve - hard) / 10, LAST_BYTES / 2);
   }
 
   /// How much it must leave of the room that the databases want.
@@ -55,7 +66,7 @@ public enum SpaceUse {
     return switch (this) {
       case DATA -> wanted;
       case METADATA -> wanted / 2;
-      case SERVICE, REBUILD, CLEANUP, DELETION, CLUSTER -> 0;
+      case SERVICE, REBUILD, MARKER, CLEANUP, DELETION, CLUSTER -> 0;
     };
   }
 
@@ -66,6 +77,7 @@ public enum SpaceUse {
       case METADATA -> hard + (reserve - hard) / 2;
       case SERVICE -> hard + (reserve - hard) / 4;
       case REBUILD -> hard + (reserve - hard) / 8;
+      case MARKER -> CLEANUP.floor(reserve, hard) * 5 / 4;
       case CLEANUP -> Math.min(REBUILD.floor(reserve, hard), 2 * LAST_BYTES);
       case DELETION -> Math.min(hard, LAST_BYTES);
       case CLUSTER -> Math.min(hard, LAST_BYTES) / 2;

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,35 @@ class ReserveFilesTest {
     leaveNoByte();
     assertThat(gauge.letIn(SpaceUse.DELETION, 0)).isFalse();
     assertThat(gauge.makeRoom(1_000_000)).isBetween(1_000_000L, 1_100_000L);
+  }
+
+  @Test
+  void markersStopAtTheirAllowanceUntilTheDiskHasHadRoom() {
+    long total = 100L << 30;
+    for (int round = 0; round < 2; round++) {
+      levelWith(new DiskSpace(total / 2, total));
+      levelWith(new DiskSpace(total / 200, total));
+      int mebibytes = 0;
+      while (mebibytes < 200 && gauge.letIn(SpaceUse.MARKER, 1 << 20)) {
+        mebibytes++;
+      }
+
+      assertThat(mebibytes).as("a tenth of 0.9 %").isEqualTo(93);
+      assertThat(gauge.letIn(SpaceUse.SERVICE, 1 << 20)).isTrue();
+    }
+  }
+
+  @Test
+  void aFloodOfMarkersLeavesReserveFilesToAllLaterUses() throws IOException {
+    makeReserveFiles();
+    for (SpaceUse use : List.of(SpaceUse.MARKER, SpaceUse.CLEANUP, SpaceUse.DELETION)) {
+      int before = left();
+      do {
+        leaveNoByte();
+      } while (gauge.letIn(use, 0));
+      assertThat(left()).as(use.name()).isLessThan(before);
+    }
+    assertThat(left()).isEqualTo(ReserveFiles.FILES / 2);
   }
 
   @Test

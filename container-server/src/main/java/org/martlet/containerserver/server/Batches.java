@@ -45,8 +45,13 @@ final class Batches<U, C> {
     /// Entries of the update.
     int size(U update);
 
-    /// The entries of the update that delete, and add no row to the device's listing.
-    U deletions(ListingDevice device, U update) throws ListingFault;
+    /// The entries of the update that delete.
+    U deletions(U update);
+
+    /// Those of the deletions that add no row to the device's listing.
+    default U replacing(ListingDevice device, U deletions) throws ListingFault {
+      return deletions;
+    }
 
     C change(U update);
 
@@ -108,7 +113,10 @@ final class Batches<U, C> {
       changes.add(service.change(update));
       return Part.ALL;
     }
-    U deletions = service.deletions(device, update);
+    U all = service.deletions(update);
+    U replacing = service.replacing(device, all);
+    int added = service.size(all) - service.size(replacing);
+    U deletions = added > 0 && device.letIn(listing, SpaceUse.MARKER, added) ? all : replacing;
     int count = service.size(deletions);
     if (count == 0 || !device.letIn(listing, SpaceUse.DELETION, count)) {
       return Part.NONE;

@@ -1,7 +1,9 @@
 package org.martlet.containerserver.server;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -157,8 +159,7 @@ final class ContainerVerbs implements Verbs {
   private CompletableFuture<Response> post(Call call, ListingId id) {
     RequestFields fields = call.fields();
     MetadataUpdate metadata = fields.metadata("container", KEPT);
-    call.device()
-        .checkSpace(call.path(), isStepOfDeletion(metadata) ? SpaceUse.SERVICE : SpaceUse.METADATA);
+    call.device().checkSpace(call.path(), spaceUse(metadata.values()));
     return containers(call)
         .post(id, metadata, !fields.isTrue(BackendHeaders.NO_TIMESTAMP_UPDATE))
         .thenApply(
@@ -170,10 +171,21 @@ final class ContainerVerbs implements Verbs {
             });
   }
 
-  private static boolean isStepOfDeletion(MetadataUpdate metadata) {
-    Set<String> names = metadata.values().keySet();
-    return !names.isEmpty()
-        && names.stream().allMatch(name -> FieldName.startsWith(name, ListingAttributes.CLOSING));
+  /// A full disk takes the steps of a container's deletion, lifecycle rules, and the removal of
+  /// settings, such as that of an archive which holds up deletions.
+  private static SpaceUse spaceUse(Map<String, String> settings) {
+    return settings.entrySet().stream()
+        .map(setting -> spaceUse(setting.getKey(), setting.getValue()))
+        .min(Comparator.naturalOrder())
+        .orElse(SpaceUse.METADATA);
+  }
+
+  private static SpaceUse spaceUse(String name, String value) {
+    if (FieldName.startsWith(name, ListingAttributes.CLOSING)) {
+      return SpaceUse.CLEANUP;
+    }
+    boolean mayFree = value.isEmpty() || name.equalsIgnoreCase(ListingAttributes.LIFECYCLE);
+    return mayFree ? SpaceUse.MARKER : SpaceUse.METADATA;
   }
 
   private CompletableFuture<Response> delete(Call call, ListingId id) {

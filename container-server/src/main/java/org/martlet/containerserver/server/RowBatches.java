@@ -47,10 +47,15 @@ final class RowBatches implements Batches.Service<RowUpdate, Containers.Rows> {
   }
 
   @Override
-  public RowUpdate deletions(ListingDevice device, RowUpdate update) throws ListingFault {
-    List<ListingRow> deleted = update.rows().stream().filter(ListingRow::deleted).toList();
+  public RowUpdate deletions(RowUpdate update) {
+    return new RowUpdate(
+        update.container(), update.rows().stream().filter(ListingRow::deleted).toList());
+  }
+
+  @Override
+  public RowUpdate replacing(ListingDevice device, RowUpdate update) throws ListingFault {
     ListingId id = ListingId.of(update.container(), hasher);
-    return new RowUpdate(update.container(), device.online().containers().known(id, deleted));
+    return new RowUpdate(update.container(), device.online().containers().known(id, update.rows()));
   }
 
   @Override

@@ -10,7 +10,6 @@ import org.martlet.containerserver.listing.Accounts;
 import org.martlet.containerserver.listing.row.EntryChecks;
 import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.server.device.DeviceState;
-import org.martlet.containerserver.server.device.ListingDevice;
 
 /// Batches of containers' statistics for accounts.
 final class StatBatches implements Batches.Service<StatUpdate, Accounts.Stats> {
@@ -41,7 +40,7 @@ final class StatBatches implements Batches.Service<StatUpdate, Accounts.Stats> {
   }
 
   @Override
-  public StatUpdate deletions(ListingDevice device, StatUpdate update) {
+  public StatUpdate deletions(StatUpdate update) {
     return new StatUpdate(
         update.account(),
         update.stats().stream().filter(stat -> stat.deleted().isAfter(stat.put())).toList());

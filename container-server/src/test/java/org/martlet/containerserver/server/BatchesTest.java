@@ -207,6 +207,19 @@ class BatchesTest {
   }
 
   @Test
+  void deletionsThatAddARowAreStoredWhenOtherRowsAreNot() throws Exception {
+    DiskFile filler = disk.create(DEVICE.resolve("filler"));
+    disk.capacity(100_000);
+    filler.write(ByteBuffer.allocate(95_000), 0);
+    filler.close();
+    clock.advance(Duration.ofSeconds(2));
+
+    RowUpdate puts = new RowUpdate(CONTAINER, List.of(row("a", 2)));
+    RowUpdate adds = new RowUpdate(CONTAINER, List.of(deletion("marker", 3)));
+    assertThat(take(puts, adds)).containsExactly(507, 201);
+  }
+
+  @Test
   void rowsTakeHalfOfTheReserve() throws Exception {
     DiskFile filler = disk.create(DEVICE.resolve("filler"));
     disk.capacity(100_000);

@@ -149,7 +149,7 @@ public sealed class Failure extends RuntimeException
     return new Failure(
         Kind.FULL,
         "There is not enough space: the cluster's disks are full."
-            + " Delete objects, or ask its operator to add disks.");
+            + " Delete objects or their versions, or ask its operator to free space or add disks.");
   }
 
   /// `OLD_FORMAT`, with what the operator can do.

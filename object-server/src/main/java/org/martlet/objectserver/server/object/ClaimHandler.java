@@ -112,9 +112,11 @@ final class ClaimHandler {
       throw Answers.conflict(decided);
     }
     Guard asSeen = new Guard(Optional.empty(), Set.of(data));
-    // The deletion of a lockable version begins with a claim, as does that of parts.
+    // The deletion of a lockable version begins with a claim, as does that of parts. So does a
+    // conditional deletion, whose claim looks like that of a conditional upload.
     boolean mayFree = lockable.isPresent() || LedgerMark.isLedger(call.path());
-    SpaceUse use = mayFree && there.isPresent() ? SpaceUse.CLEANUP : SpaceUse.METADATA;
+    SpaceUse use =
+        there.isEmpty() ? SpaceUse.METADATA : mayFree ? SpaceUse.CLEANUP : SpaceUse.MARKER;
     return call.device()
         .store()
         .submit(new Mutation.Attended(promise(call, timestamp), asSeen, Optional.empty()), use)

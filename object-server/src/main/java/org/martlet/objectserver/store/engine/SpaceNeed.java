@@ -28,7 +28,12 @@ record SpaceNeed(SpaceUse use, long bytes) {
       case Mutation.Forget forget -> new SpaceNeed(SpaceUse.DELETION, 0);
       case Mutation.Put put -> of(put.record(), put.body(), there);
       case Mutation.Apply apply -> of(apply.record(), apply.body().orElse(null), there);
-      case Mutation.Delete delete -> of(delete.record(), null, there);
+      case Mutation.Delete delete -> {
+        SpaceNeed need = of(delete.record(), null, there);
+        yield delete.key().isOfVersion()
+            ? new SpaceNeed(need.use().orMore(SpaceUse.MARKER), need.bytes())
+            : need;
+      }
       case Mutation.Post post ->
           amending(there, SpaceUse.METADATA, post.metadata().headers().encodedLength());
       case Mutation.SetRegisters set -> {
@@ -53,7 +58,7 @@ record SpaceNeed(SpaceUse use, long bytes) {
     return switch (use) {
       case DATA -> new SpaceNeed(use, inline);
       case DELETION -> new SpaceNeed(use, 0);
-      case METADATA, SERVICE, REBUILD, CLEANUP, CLUSTER ->
+      case METADATA, SERVICE, REBUILD, MARKER, CLEANUP, CLUSTER ->
           new SpaceNeed(use, OVERHEAD + Envelope.sizeOf(record) + inline);
     };
   }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.disk.SpaceUse;
+import org.martlet.common.kv.KeyValueFamily;
+import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.kv.KeyValueOpener;
+import org.martlet.common.kv.KeyValueStore;
+import org.martlet.common.kv.LogUse;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.BlobWriter;
@@ -121,7 +129,7 @@ class FullDeviceTest {
     fill();
 
     assertThat(flood(n -> Samples.tags(Samples.key(0), Samples.at(10), 20 + n))).isPositive();
-    flood(n -> Samples.marker(1, 20 + n));
+    assertThat(flood(n -> Samples.marker(1, 20 + n))).isPositive();
     flood(n -> Samples.delete(10_000 + n, 20));
     assertThat(submit(own(9_000, ".buckets", "c"))).isEqualTo(FULL);
     assertThat(flood(n -> own(20_000 + n, ".users", "keys"))).isPositive();
@@ -130,6 +138,60 @@ class FullDeviceTest {
     stores(Samples.removal(8_000, 20, 30));
     stores(own(9_001, ".users", "revocations"));
     stores(own(9_002, ".users", "cluster"));
+  }
+
+  @Test
+  void markersThatTakeTheLastRoomLeaveEnoughForDeletionsAndCompaction() throws IOException {
+    reopenWithALargeReserve();
+    int count = fill();
+    machine.disk.capacity(CAPACITY - machine.disk.space(Machine.ROOT).usable() + 300_000);
+
+    assertThat(flood(n -> Samples.marker(1, 20 + n))).isPositive();
+
+    for (int n = 0; n < count; n += 2) {
+      stores(Samples.delete(n, 20));
+    }
+    store.compact();
+    assertThat(machine.disk.space(Machine.ROOT).usable()).isGreaterThan(CAPACITY / 4);
+  }
+
+  /// What a scratch copy of the index learns is lost with it. The index on the disk would then
+  /// point into volumes that are gone.
+  @Test
+  void aDeviceWithAScratchIndexNeitherCompactsNorCountsItAsFlushed() throws IOException {
+    int count = fill();
+    for (int n = 0; n < count; n++) {
+      stores(Samples.delete(n, 20));
+    }
+    store.close();
+    KeyValueOpener onlyScratch =
+        new KeyValueOpener() {
+          @Override
+          public KeyValueStore open(Path directory, List<KeyValueFamily> families, LogUse log)
+              throws KeyValueFault {
+            throw new KeyValueFault(KeyValueFault.Kind.NO_SPACE, "no space");
+          }
+
+          @Override
+          public KeyValueStore openScratchCopy(
+              Path directory, List<KeyValueFamily> families, LogUse log) throws KeyValueFault {
+            return machine.databases.open(directory, families, log);
+          }
+        };
+    store =
+        LogDeviceStore.open(Machine.config(), machine.environment(Machine.CLUSTER, onlyScratch));
+    List<Path> volumes = machine.volumes();
+    List<String> calls = new CopyOnWriteArrayList<>();
+    machine.power.beforeEachCall(() -> calls.add("a write or a flush"));
+
+    for (int pass = 0; pass < 3; pass++) {
+      machine.millis.addAndGet(60_000);
+      store.compact();
+    }
+    store.checkpoint();
+
+    assertThat(calls).isEmpty();
+    assertThat(machine.volumes()).isEqualTo(volumes);
   }
 
   @Test

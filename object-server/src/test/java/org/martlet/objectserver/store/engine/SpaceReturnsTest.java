@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,12 +14,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.SpaceMarks;
+import org.martlet.common.http.BlockingBody;
+import org.martlet.common.http.Body;
+import org.martlet.common.http.ByteRange;
+import org.martlet.common.kv.KeyValueConfig;
+import org.martlet.common.kv.KeyValueEngine;
+import org.martlet.objectserver.salvage.Catalog;
+import org.martlet.objectserver.salvage.SalvagedDevice;
+import org.martlet.objectserver.salvage.SalvagedVersion;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.Mutation;
@@ -172,6 +182,54 @@ class SpaceReturnsTest {
         CrashInvariants.liveBytesEqualARecomputation(again);
       }
     }
+  }
+
+  @Test
+  void salvageFindsEveryObjectAndNoDamageAtEachStepOfAShortening(@TempDir Path scratch)
+      throws IOException {
+    put(16);
+    List<Integer> deleted = List.of(3, 6, 9, 13, 15);
+    deleted.forEach(n -> submit(Samples.delete(n, 20)));
+    store.close();
+    store = machine.open(config());
+    submit(Samples.delete(99, 20));
+    leaveFree(130_000);
+    Path first = machine.volumes().getFirst();
+    List<Machine> afterCuts = new CopyOnWriteArrayList<>();
+    machine.power.beforeEachCall(
+        () -> afterCuts.add(machine.asAfter(CrashChoice.keepEverything())));
+    store.compact();
+    machine.power.beforeEachCall(() -> {});
+    assertThat(afterCuts)
+        .as("a volume that is shortened, and still there")
+        .anyMatch(
+            after ->
+                after.volumes().contains(first)
+                    && after.disk.contents().get(first).length < 15 * BODY_BYTES);
+
+    for (int cut = 0; cut < afterCuts.size(); cut++) {
+      Machine after = afterCuts.get(cut);
+      try (KeyValueEngine engine = new KeyValueEngine(KeyValueConfig.DEFAULT);
+          SalvagedDevice device = new SalvagedDevice(after.disk, Machine.ROOT);
+          Catalog catalog = new Catalog(engine, scratch.resolve("catalog" + cut))) {
+        catalog.add(device);
+        assertThat(device.doubts()).isEmpty();
+        for (int n = 0; n < 16; n++) {
+          assertThat(bodiesOf(catalog.versions(Samples.path(n))))
+              .hasSize(deleted.contains(n) ? 0 : 1)
+              .isSubsetOf(ByteBuffer.wrap(Samples.body(n, BODY_BYTES)));
+        }
+      }
+    }
+  }
+
+  private static List<ByteBuffer> bodiesOf(List<SalvagedVersion> versions) throws IOException {
+    List<ByteBuffer> bodies = new ArrayList<>();
+    for (SalvagedVersion version : versions) {
+      Body body = version.body(version.state().data(), new ByteRange(0, BODY_BYTES));
+      bodies.add(ByteBuffer.wrap(new BlockingBody(body).readAll(BODY_BYTES)));
+    }
+    return bodies;
   }
 
   @Test
