@@ -43,6 +43,7 @@ import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
 import org.martlet.proxyserver.front.Healthcheck;
 import org.martlet.proxyserver.front.Pipeline;
+import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.Tracing;
 import org.martlet.proxyserver.front.TransactionIds;
 import org.martlet.proxyserver.minio.MinioAdminApi;
@@ -433,7 +434,8 @@ public final class ProxyServer implements AutoCloseable {
     Filter tracing =
         new Tracing(
             process.traces(), process.host() + ":" + config.listen().port(), process.clock());
-    Filter.Next first = Filter.chain(List.of(tracing), dispatcher);
+    Filter memory = RequestContext.holdingBodiesIn(services.layers().heap().pool(16 << 20));
+    Filter.Next first = Filter.chain(List.of(tracing, memory), dispatcher);
     var pipeline =
         new Pipeline(ids, process.clock(), api.proxies(), process.audit(), answers, first);
     return process.gate().before(BlockingHandlers.on(requests, pipeline));

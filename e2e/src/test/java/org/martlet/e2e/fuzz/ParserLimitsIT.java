@@ -1,10 +1,12 @@
 package org.martlet.e2e.fuzz;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.runtime.Waiting;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeEncryption;
 import org.martlet.e2e.MartletProcess;
@@ -52,10 +58,12 @@ class ParserLimitsIT {
   /// The longest response is that of a bulk delete, which repeats up to 1,000 names.
   private static final int MAX_RESPONSE = 8 << 20;
 
+  private static final int STRANGERS = 500;
+
   private static final Pattern READS_A_REQUEST =
       Pattern.compile(
           "new XmlReader\\(|(request|client)(\\(\\))?\\.body\\(\\)|"
-              + "JsonApi\\.bytes|readTree\\(|createParser\\(");
+              + "heldBody\\(\\)[.;]|JsonApi\\.bytes|readTree\\(|createParser\\(");
 
   /// These classes match [#READS_A_REQUEST], but pass a body on, or parse what the cluster wrote.
   private static final Set<String> NO_PARSERS =
@@ -203,6 +211,64 @@ class ParserLimitsIT {
       }
     }
     assertThat(findings).as("%s with the seed %d", parser, SEED).isEmpty();
+  }
+
+  /// Each stranger sends nearly all of a body that is read before its sender is known, and waits.
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/api/v1/keys", "/minio/admin/v3/info", "/plain", "/v1/AUTH_test/a"})
+  void slowStrangersShareAPoolOfMemory(String path) throws IOException {
+    String line = "POST " + path;
+    Shot shot =
+        switch (path) {
+          case "/" ->
+              new Shot(line)
+                  .with("Content-Type", "application/x-www-form-urlencoded")
+                  .body("Action=AssumeRole&a=" + "a".repeat(95_000));
+          case "/api/v1/keys" -> longCall("martlet", line);
+          case "/minio/admin/v3/info" -> longCall("s3", line);
+          default -> S3Parsers.form(path, "--edge\r\n" + numberedFields());
+        };
+    byte[] request = shot.bytes();
+    List<Socket> strangers = new ArrayList<>();
+    try {
+      while (strangers.size() < STRANGERS) {
+        strangers.add(new Socket(proxy.uri().getHost(), proxy.uri().getPort()));
+        strangers.getLast().getOutputStream().write(request, 0, request.length - 1);
+      }
+      // The pool has room for fewer than 70 of these bodies.
+      Waiting.await("the refusals", () -> answered(strangers).size() > STRANGERS - 70);
+      for (Socket refused : answered(strangers)) {
+        assertThat(refused.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 503");
+      }
+      must(S3Parsers.signed(new S3Signer(), "PUT /plain/o", Map.of(), "o"));
+      Shot shortForm =
+          S3Parsers.form("/plain", S3Parsers.part("key", "k") + S3Parsers.part("file", ""));
+      assertThat(Target.status(proxy.answer(shortForm.bytes()))).isEqualTo(403);
+    } finally {
+      for (Socket stranger : strangers) {
+        stranger.close();
+      }
+    }
+    Waiting.await("the memory to return", () -> Target.status(proxy.answer(request)) / 100 == 4);
+  }
+
+  private static Shot longCall(String service, String line) {
+    S3Signer stranger = new S3Signer(service, "STRANGER", "unknown");
+    return S3Parsers.signed(stranger, line, Map.of("User-Agent", "MinIO"), " ".repeat(65_000));
+  }
+
+  private static String numberedFields() {
+    return IntStream.range(0, 12_000).mapToObj(i -> i + ":\r\n").collect(joining());
+  }
+
+  private static List<Socket> answered(List<Socket> clients) throws IOException {
+    List<Socket> found = new ArrayList<>();
+    for (Socket client : clients) {
+      if (client.getInputStream().available() > 0) {
+        found.add(client);
+      }
+    }
+    return found;
   }
 
   /// The status line and the beginning of the body.

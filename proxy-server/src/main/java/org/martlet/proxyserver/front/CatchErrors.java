@@ -71,13 +71,13 @@ public final class CatchErrors implements Filter {
           problem);
       return new ApiException(500, problem);
     }
-    return new ApiException(
-        switch (fault.get()) {
-          case TIMEOUT -> 408;
-          case PROTOCOL -> 400;
-          case TOO_LARGE -> 413;
-          case CLOSED, CONNECT, EXHAUSTED, ABORTED -> 499;
-        });
+    return switch (fault.get()) {
+      case TIMEOUT -> new ApiException(408);
+      case PROTOCOL -> new ApiException(400);
+      case TOO_LARGE -> new ApiException(413);
+      case EXHAUSTED -> new ApiException(503, problem);
+      case CLOSED, CONNECT, ABORTED -> new ApiException(499);
+    };
   }
 
   private static Response withoutBodyForHead(RequestContext request, Response response) {

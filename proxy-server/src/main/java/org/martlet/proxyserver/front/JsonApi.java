@@ -2,7 +2,6 @@ package org.martlet.proxyserver.front;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -22,7 +21,7 @@ public final class JsonApi {
   /// @throws ApiException if it is too long for this API
   public static byte[] bytes(RequestContext request) throws IOException {
     try {
-      return new BlockingBody(request.body()).readAll(MAX_BODY);
+      return request.heldBody().readAll(MAX_BODY);
     } catch (HttpFault e) {
       if (e.kind() == HttpFault.Kind.TOO_LARGE) {
         throw new ApiException(413);

@@ -3,27 +3,32 @@ package org.martlet.proxyserver.front;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.http.FieldName;
 
 /// Reads `multipart/form-data` as a stream, part by part.
 ///
 /// - Source: RFC 7578, RFC 2046 §5.1.
-/// - Bounds: one buffer of fixed size, whatever the client sends; heads of parts and values of
-///   fields have a common limit of [#MAX_OVERHEAD] bytes; files have none.
+/// - Bounds: one buffer, which grows with the bytes that arrive, up to 64 KiB. Heads of parts and
+///   values of fields have a common limit of [#MAX_OVERHEAD] bytes; files have none.
 /// - Errors: [FormProblem] if the content is malformed or ends too early; exceptions of the stream.
 /// - Threads: one at a time.
 public final class MultipartReader {
   public static final int MAX_OVERHEAD = 1 << 20;
 
+  private static final int FIRST_BUFFER = 1024;
   private static final int BUFFER = 65_536;
   private static final int MAX_LINE = 16_384;
+  private static final Set<String> FIELDS =
+      Set.of("content-disposition", "content-type", "content-encoding");
 
   private final InputStream in;
   private final byte[] delimiter;
-  private final byte[] buffer = new byte[BUFFER];
+  private byte[] buffer = new byte[FIRST_BUFFER];
   private int from;
   private int to;
   private int overhead;
@@ -42,7 +47,7 @@ public final class MultipartReader {
     if (!begun) {
       begin();
     }
-    byte[] rest = new byte[partEnded ? 0 : 8192];
+    byte[] rest = new byte[partEnded ? 0 : buffer.length];
     while (!partEnded) {
       count(Math.max(0, read(rest, 0, rest.length)));
     }
@@ -93,9 +98,9 @@ public final class MultipartReader {
     String line = line("incomplete form");
     while (!line.isEmpty()) {
       int colon = line.indexOf(':');
-      if (colon > 0) {
-        fields.putIfAbsent(
-            FieldName.lower(line.substring(0, colon).strip()), line.substring(colon + 1).strip());
+      String name = FieldName.lower(line.substring(0, Math.max(0, colon)).strip());
+      if (FIELDS.contains(name)) {
+        fields.putIfAbsent(name, line.substring(colon + 1).strip());
       }
       line = line("incomplete form");
     }
@@ -134,15 +139,16 @@ public final class MultipartReader {
 
   /// The value of a field, cut after `max` bytes.
   public String value(int max) throws IOException {
-    byte[] value = new byte[max];
-    int length = 0;
-    int count = read(value, 0, max);
+    StringBuilder value = new StringBuilder();
+    byte[] piece = new byte[FIRST_BUFFER];
+    int count = read(piece, 0, Math.min(piece.length, max));
     while (count > 0) {
       count(count);
-      length += count;
-      count = length < max ? read(value, length, max - length) : 0;
+      value.append(new String(piece, 0, count, StandardCharsets.ISO_8859_1));
+      count =
+          value.length() < max ? read(piece, 0, Math.min(piece.length, max - value.length())) : 0;
     }
-    return new String(value, 0, length, StandardCharsets.ISO_8859_1);
+    return value.toString();
   }
 
   /// Reads content of the current part, as much as is available.
@@ -202,6 +208,9 @@ public final class MultipartReader {
     }
     int count = to == buffer.length ? -1 : in.read(buffer, to, buffer.length - to);
     to += Math.max(0, count);
+    if (to == buffer.length && to < BUFFER) {
+      buffer = Arrays.copyOf(buffer, 2 * to);
+    }
     return count > 0;
   }
 }

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.audit.AuditLog;
+import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -24,6 +25,8 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.Payer;
+import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.policy.Comparisons;
 import org.martlet.storageservice.policy.IdentityPolicy;
@@ -67,6 +70,8 @@ public final class RequestContext {
   private final Instant start;
   private final Headers headers;
   private final ClientBody arriving;
+  private ClientBody outermost;
+  private @Nullable SharedMemory bodyPool;
   private Body body;
   private final QueryParameters query;
 
@@ -114,6 +119,7 @@ public final class RequestContext {
     this.headers = original.headers().joined(SINGLE);
     this.forwarded = original.headers();
     this.arriving = new ClientBody(original.body());
+    this.outermost = arriving;
     this.body = arriving;
     this.query = QueryParameters.parse(original.rawQuery());
     this.audit = new RequestAudit(this, log);
@@ -130,6 +136,8 @@ public final class RequestContext {
     request.authenticated(principal, authorizer);
     request.audit = audit;
     request.failures = failures;
+    request.outermost = outermost;
+    request.bodyPool = bodyPool;
     request.grant = grant;
     request.secure = secure;
     request.tlsVersion = tlsVersion;
@@ -260,6 +268,33 @@ public final class RequestContext {
   /// The client's body. If the client waits for `100 Continue`, the first read makes it send.
   public Body body() {
     return body;
+  }
+
+  /// Makes the filter that lends memory for [#heldBody] until the request has its response.
+  public static Filter holdingBodiesIn(SharedMemory pool) {
+    return (request, next) -> {
+      request.bodyPool = pool;
+      try {
+        return next.handle(request);
+      } finally {
+        request.releaseBody();
+      }
+    };
+  }
+
+  /// The body for a reader that keeps it in memory, perhaps before the sender is known. It breaks
+  /// off with `EXHAUSTED` if the share of the user, or else of the client's address, is used up.
+  public BlockingBody heldBody() {
+    if (bodyPool != null) {
+      String address = source().map(InetAddress::getHostAddress).orElse("");
+      outermost.chargeTo(bodyPool.part(Payer.of(user(), address)));
+    }
+    return new BlockingBody(body);
+  }
+
+  /// Returns the memory of [#heldBody]. The rest of the body is free, and must not be kept.
+  public void releaseBody() {
+    outermost.release();
   }
 
   /// Puts something between the client's body and those who read it from now on.

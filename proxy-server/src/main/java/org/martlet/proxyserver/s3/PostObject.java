@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
@@ -120,14 +119,14 @@ final class PostObject implements ProducedBody.Source {
     if (boundary.isEmpty() || boundary.length() > 200) {
       throw malformed("The Content-Type has no boundary, or a very long one.");
     }
-    MultipartReader reader =
-        new MultipartReader(new BlockingBody(request.body()).stream(), boundary);
+    MultipartReader reader = new MultipartReader(request.heldBody().stream(), boundary);
     FormFields fields = new FormFields();
     try {
       for (Optional<FormPart> part = reader.next(); part.isPresent(); part = reader.next()) {
         if (part.get().name().equals("file")) {
           String name = text(part.get().filename());
           SignedForm form = signatures.verifyForm(fields, bucket, name, request.start());
+          request.releaseBody();
           return new PostObject(reader, form, bucket);
         }
         String value = reader.value(MAX_VALUE + 1);

@@ -63,7 +63,14 @@ class FiltersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"TIMEOUT, 408", "CLOSED, 499", "ABORTED, 499", "PROTOCOL, 400", "TOO_LARGE, 413"})
+  @CsvSource({
+    "TIMEOUT, 408",
+    "EXHAUSTED, 503",
+    "CLOSED, 499",
+    "ABORTED, 499",
+    "PROTOCOL, 400",
+    "TOO_LARGE, 413"
+  })
   void aClientsOwnFaultIsItsOwn(HttpFault.Kind kind, int status) {
     RequestContext request = Requests.of("PUT", "/", new FailingBody(kind));
     Response response =

@@ -3,7 +3,6 @@ package org.martlet.proxyserver.s3.query;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
@@ -84,7 +83,7 @@ public final class QueryEndpoint implements Filter.Next {
       throw QueryException.invalid("STS and IAM take GET and POST.");
     }
     try {
-      return new BlockingBody(request.body()).readAll(MAX_FORM);
+      return request.heldBody().readAll(MAX_FORM);
     } catch (HttpFault e) {
       if (e.kind() == HttpFault.Kind.TOO_LARGE) {
         throw QueryException.invalid("The form can have " + MAX_FORM + " bytes.");

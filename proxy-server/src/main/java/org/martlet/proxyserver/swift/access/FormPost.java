@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
@@ -82,7 +81,7 @@ public final class FormPost implements Filter {
     return new FormPostUpload(
         request,
         next,
-        new MultipartReader(new BlockingBody(request.body()).stream(), boundary),
+        new MultipartReader(request.heldBody().stream(), boundary),
         new Form(path, container, keys, digests),
         parts.length == 4 ? path + "/" : path,
         executor);

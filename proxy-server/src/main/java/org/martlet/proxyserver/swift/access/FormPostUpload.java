@@ -77,6 +77,7 @@ final class FormPostUpload {
     long maxSize = form.maxFileSize();
     Headers headers = headers(part);
     KeyScope scope = form.verify(now());
+    request.releaseBody();
     FilePart file = new FilePart(reader, maxSize);
     RequestContext upload =
         request.inner(
