@@ -80,6 +80,30 @@ class ImportedContentIT extends ImportCase {
   }
 
   @Test
+  void oversizedFieldsAreRefusedBeforeAnythingIsStored() throws Exception {
+    for (Source.Api api : Source.Api.values()) {
+      begin(api);
+      put("kept", "null", OLD, "old");
+      copy("kept");
+      var type = put("kept", "null", OLD.plusSeconds(9), BODY);
+      type.headers = Map.of("content-type", "a/" + "b".repeat(8191));
+      put("large", "null", OLD, LARGE).headers = Map.of("content-disposition", "v".repeat(17_000));
+      put("metadata", "null", OLD, BODY).metadata = Map.of("a", "v".repeat(70_000));
+      var parts = put("parts", "null", OLD, BODY);
+      (api == Source.Api.S3 ? parts.inParts(3, 4) : parts).headers = type.headers;
+
+      for (String name : List.of("kept", "large", "metadata", "parts")) {
+        assertThatThrownBy(() -> copy(name), name).hasMessageContaining("Shorten it");
+      }
+
+      assertThat(s3("GET", "/kept", "").body()).isEqualTo("old");
+      assertThat(s3("GET", "", "").body()).containsOnlyOnce("<Key>");
+      assertThat(s3("GET", "?uploads", "").body()).doesNotContain("<Upload>");
+      assertThat(s3("HEAD", "/parts", "").statusCode()).isEqualTo(404);
+    }
+  }
+
+  @Test
   void everyAlgorithmStopsAWrongByte() throws Exception {
     begin(Source.Api.S3);
     for (ChecksumAlgorithm algorithm : ChecksumAlgorithm.values()) {

@@ -3,12 +3,15 @@ package org.martlet.launcher.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,29 @@ class StoredFieldsIT {
     }
     assertThat(listedTypes()).containsExactly(Map.entry("k", "a/old"));
     assertThat(site.must(Call.s3("GET", "/files?uploads")).text()).doesNotContain("<Upload>");
+  }
+
+  @Test
+  @Tag("short")
+  void anArchiveWithOversizedFieldsHasNoEffect() throws Exception {
+    open();
+    site.must(Call.s3("PUT", "/files/k").with(TYPE, "a/old").body("old".getBytes(UTF_8)));
+    for (String field : List.of("mime_type", "meta.a")) {
+      ByteArrayOutputStream archive = new ByteArrayOutputStream();
+      try (TarArchiveOutputStream tar = new TarArchiveOutputStream(archive)) {
+        TarArchiveEntry entry = new TarArchiveEntry("k");
+        entry.addPaxHeader("SCHILY.xattr.user." + field, LONGEST_TYPE + "b");
+        tar.putArchiveEntry(entry);
+        tar.closeArchiveEntry();
+      }
+
+      Call extract = Call.swift("PUT", "/files?extract-archive=tar").with("Accept", "text/plain");
+
+      assertThat(site.send(extract.body(archive.toByteArray())).text())
+          .contains("Number Files Created: 0", "k, 400");
+      assertThat(site.must(Call.s3("GET", "/files/k")).text()).isEqualTo("old");
+    }
+    assertThat(listedTypes()).containsExactly(Map.entry("k", "a/old"));
   }
 
   @Test
