@@ -4,7 +4,7 @@ import java.util.List;
 
 /// The first loss records of a device. They have names of objects, so the request is signed.
 ///
-/// @param fragments the names of the last fragments that it has found damaged, and still lacks
+/// @param fragments the names of the first fragments that it has found damaged, and still lacks
 public record LossReport(List<Version> first, List<String> fragments) {
   /// After the device's name.
   public static final String PATH = "/replication/losses";

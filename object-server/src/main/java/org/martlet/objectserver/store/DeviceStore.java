@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -114,6 +115,9 @@ public interface DeviceStore extends AutoCloseable {
   boolean isQuarantined(ObjectKey key) throws StoreFault;
 
   Losses losses();
+
+  /// The first fragments that were found damaged, also before a restart, and are not back yet.
+  List<FragmentName> damagedFragments(int limit) throws IOException;
 
   /// The record that a name stands for: its own, or the version that is current.
   ///

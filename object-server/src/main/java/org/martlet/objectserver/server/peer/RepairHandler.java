@@ -1,9 +1,8 @@
 package org.martlet.objectserver.server.peer;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.fragment.FragmentHint;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
@@ -14,7 +13,6 @@ import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.Repairs;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.RepairQueue;
-import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
@@ -69,15 +67,10 @@ public final class RepairHandler {
         .call(
             () -> {
               List<ObjectRecord> records = device.store().losses().first(LossReport.MAX_VERSIONS);
-              List<String> fragments = new ArrayList<>();
-              for (FragmentHint hint : device.fragments().hints().damaged()) {
-                if (device
-                    .store()
-                    .lookup(FragmentRecords.key(hint.policy(), hint.name()))
-                    .isEmpty()) {
-                  fragments.add(hint.name().toString());
-                }
-              }
+              List<String> fragments =
+                  device.store().damagedFragments(LossReport.MAX_VERSIONS).stream()
+                      .map(FragmentName::toString)
+                      .toList();
               return Response.json(
                   new LossReport(records.stream().map(RepairHandler::lost).toList(), fragments));
             });

@@ -9,6 +9,7 @@ import org.martlet.common.disk.DiskFault;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.replication.Loss;
 import org.martlet.objectserver.index.IndexEntry;
+import org.martlet.objectserver.state.FragmentRecords;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.Losses;
@@ -63,6 +64,9 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
       remains.keep(found);
     }
     if (replace(key, found, successor)) {
+      if (key.isFragment()) {
+        remains.note(key.policy(), FragmentRecords.name(key));
+      }
       parts.health().faults().quarantined();
       listener.quarantined(key, successor.isPresent());
     }

@@ -224,6 +224,7 @@ public final class LogDeviceStore implements DeviceStore {
           new LogDeviceStore(
               config, environment, lock, new Named(format, times, disk, budget), opened);
       store.passes.load();
+      store.quarantine.load();
       store.start(environment.threads(), opened.findings());
       return store;
     } catch (IOException | RuntimeException e) {
@@ -669,6 +670,11 @@ public final class LogDeviceStore implements DeviceStore {
   @Override
   public CompactionReport compaction() {
     return compactor.report();
+  }
+
+  @Override
+  public List<FragmentName> damagedFragments(int limit) throws IOException {
+    return quarantine.fragments(this, limit);
   }
 
   @Override

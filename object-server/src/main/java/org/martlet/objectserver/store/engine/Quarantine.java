@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
+import com.google.common.collect.Ordering;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,8 +18,11 @@ import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskEntry;
 import org.martlet.common.disk.DiskFault;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.recon.QuarantineReport;
 import org.martlet.common.runtime.WitnessedClock;
+import org.martlet.objectserver.state.FragmentRecords;
+import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +40,8 @@ final class Quarantine {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final Pattern FILE =
       Pattern.compile("(blob|log-[0-9a-f]{8})-[0-9a-f]{16}|[0-9a-f]{8}\\.vol");
+  private static final Pattern FRAGMENT =
+      Pattern.compile("fragment-(\\d{1,4})-(\\p{XDigit}{32}-[\\d.]+_\\p{XDigit}{16}-\\d\\d?)");
   private static final Pattern DIRECTORY = Pattern.compile("(index|stale)-([0-9]{1,15})");
 
   private static final Duration KEPT_AT_ANY_SIZE = Duration.ofDays(3);
@@ -77,6 +83,12 @@ final class Quarantine {
     this.loop = new BackgroundLoop(name, limits.interval(), this::clean);
   }
 
+  /// Counts the notes of fragments, so that `martlet status` asks for them from the start.
+  void load() throws IOException {
+    long notes = names(directory).stream().filter(FRAGMENT.asMatchPredicate()).count();
+    report = new QuarantineReport((int) notes, 0, 0);
+  }
+
   BackgroundLoop loop() {
     return loop;
   }
@@ -91,6 +103,24 @@ final class Quarantine {
     checkExpires = clock.instant().plus(CHECK_HOLDS);
     gaps.checked(checked);
     loop.wake();
+  }
+
+  /// The first fragments that [Remains#note] has named and the device still lacks. The notes of
+  /// those that are back are removed.
+  List<FragmentName> fragments(DeviceStore store, int limit) throws IOException {
+    List<FragmentName> lacking = new ArrayList<>();
+    for (String file : Ordering.natural().sortedCopy(names(directory))) {
+      Matcher note = FRAGMENT.matcher(file);
+      if (lacking.size() < limit && note.matches()) {
+        FragmentName name = FragmentName.parse(note.group(2));
+        if (store.lookup(FragmentRecords.key(Integer.parseInt(note.group(1)), name)).isEmpty()) {
+          lacking.add(name);
+        } else {
+          disk.delete(directory.resolve(file));
+        }
+      }
+    }
+    return lacking;
   }
 
   /// @param limited whether it counts towards the limit of size
@@ -134,7 +164,7 @@ final class Quarantine {
                   || !item.since.isBefore(checked)
                   || clock.instant().isAfter(checkExpires));
       if (!mayBeLast
-          && (tooMuch || item.since.isBefore(tooOld))
+          && (tooMuch || item.since.isBefore(tooOld) || FRAGMENT.matcher(item.name).matches())
           && remove(directory.resolve(item.name))) {
         bytes -= item.limited ? item.bytes : 0;
       } else {
@@ -156,7 +186,8 @@ final class Quarantine {
         if (entry.directory() && dated.matches()) {
           Instant since = Instant.ofEpochMilli(Long.parseLong(dated.group(2)));
           items.add(new Item(name, since, measure(name), !dated.group(1).equals("stale")));
-        } else if (!entry.directory() && FILE.matcher(name).matches()) {
+        } else if (!entry.directory()
+            && (FILE.matcher(name).matches() || FRAGMENT.matcher(name).matches())) {
           items.add(new Item(name, entry.changed(), entry.bytes(), true));
         }
       } catch (NoSuchFileException e) {

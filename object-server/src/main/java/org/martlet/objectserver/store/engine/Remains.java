@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.SpaceUse;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.volume.BodyLocation;
 import org.martlet.objectserver.volume.RecordLocation;
@@ -47,6 +48,19 @@ final class Remains {
     keep(record.volume(), record.offset(), record.end());
     if (entry.body() instanceof BodyLocation.InRecord(RecordLocation body)) {
       keep(body.volume(), body.offset(), body.end());
+    }
+  }
+
+  /// A fragment leaves no loss record, so only this note leads `martlet status` to a body that has
+  /// lost all of its fragments.
+  void note(int policy, FragmentName fragment) {
+    Path note = quarantine.resolve("fragment-" + policy + "-" + fragment);
+    try {
+      disk.delete(note);
+      disk.create(note).close();
+      disk.syncDirectory(quarantine);
+    } catch (IOException e) {
+      LOG.warn("cannot create {}", note, e);
     }
   }
 
