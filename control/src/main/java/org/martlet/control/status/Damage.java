@@ -2,7 +2,10 @@ package org.martlet.control.status;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multimap;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.martlet.common.fragment.BodyName;
+import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.model.ObjectPath;
@@ -33,13 +38,16 @@ import org.martlet.control.status.StorageNodes.Question;
 /// @param unrepaired by `address device`, how many other loss records it has
 /// @param unrecorded by device, how many records it has lost without one since its server's start
 /// @param gaps by device, in how many volumes a start has skipped damage that no check has explained
+/// @param hasUncheckedBodies whether more bodies lack damaged fragments than were looked at
 public record Damage(
     List<String> lost,
     Map<String, Long> unrepaired,
     Map<String, Long> unrecorded,
     Map<String, Integer> gaps,
+    boolean hasUncheckedBodies,
     boolean hasClosedBuckets) {
-  public static final Damage NONE = new Damage(List.of(), Map.of(), Map.of(), Map.of(), false);
+  public static final Damage NONE =
+      new Damage(List.of(), Map.of(), Map.of(), Map.of(), false, false);
 
   private record Key(int policy, String hash, String id) {}
 
@@ -56,7 +64,8 @@ public record Damage(
             .map(DevicesReport.Device::stored)
             .ifPresent(
                 store -> {
-                  if (store.repairs().losses() > 0 || store.quarantined() > 0) {
+                  if (store.repairs().losses() > 0
+                      || store.quarantined() + store.quarantine().files() > 0) {
                     unrepaired.put(name, store.repairs().losses());
                     asked.put(
                         new Question(
@@ -68,8 +77,8 @@ public record Damage(
       }
     }
     Set<String> lost = new TreeSet<>();
-    Supplier<LostPartNames> parts =
-        Suppliers.memoize(() -> new LostPartNames(nodes.storage(), nodes.cluster().timing()));
+    Supplier<LostPieceNames> parts =
+        Suppliers.memoize(() -> new LostPieceNames(nodes.storage(), nodes.cluster().timing()));
     Map<Question, LossReport> reports = reports(nodes, asked.keySet());
     holders(reports, asked)
         .asMap()
@@ -80,11 +89,15 @@ public record Damage(
                 holders.forEach(holder -> unrepaired.merge(holder.device, -1L, Long::sum));
               }
             });
-    List<String> fragments =
-        reports.values().stream().flatMap(report -> report.fragments().stream()).toList();
-    if (!fragments.isEmpty()) {
+    Multiset<BodyName> bodies = TreeMultiset.create();
+    reports
+        .values()
+        .forEach(
+            report ->
+                report.fragments().forEach(name -> bodies.add(FragmentName.parse(name).body())));
+    if (!bodies.isEmpty()) {
       for (RecordHead head :
-          new LostBodySearch(nodes.storage(), nodes.cluster().timing()).among(fragments)) {
+          new LostBodySearch(nodes.storage(), nodes.cluster().timing()).among(bodies)) {
         lost.addAll(names(head.path().toString(), head.version().toString(), parts));
       }
     }
@@ -94,6 +107,7 @@ public record Damage(
         unrepaired,
         unrecorded(survey),
         gaps(survey),
+        bodies.elementSet().size() > LostBodySearch.MOST_BODIES,
         nodes.cluster().containerRing().current().devices().stream()
             .anyMatch(
                 device -> survey.deviceOf(device).map(DevicesReport.Device::closed).isPresent()));
@@ -165,10 +179,15 @@ public record Damage(
         .orElse("an object whose name has the hash " + version.hash);
   }
 
-  private static List<String> names(String path, String version, Supplier<LostPartNames> parts) {
-    return path.startsWith("/" + UploadNames.account(""))
-        ? parts.get().of(ObjectPath.parseObject(path))
-        : List.of(inWords(Sheet.shown(path), version));
+  private static List<String> names(String path, String version, Supplier<LostPieceNames> parts) {
+    if (path.startsWith("/" + UploadNames.account(""))) {
+      return parts.get().of(ObjectPath.parseObject(path));
+    }
+    List<String> names = Lists.newArrayList(inWords(Sheet.shown(path), version));
+    if (path.startsWith("/") && !path.startsWith("/.")) {
+      names.addAll(parts.get().ofSegment(ObjectPath.parseObject(path), version));
+    }
+    return names;
   }
 
   static String inWords(String name, String version) {

@@ -1,6 +1,5 @@
 package org.martlet.control.status;
 
-import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
@@ -17,7 +16,6 @@ import org.martlet.clusterclient.scan.PolicyRecords;
 import org.martlet.clusterclient.scan.RecordReplicas;
 import org.martlet.clusterclient.scan.RecordWalk;
 import org.martlet.common.fragment.BodyName;
-import org.martlet.common.fragment.FragmentName;
 import org.martlet.common.fsck.FsckFinding.Kind;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.peer.ReplicaFault;
@@ -31,12 +29,10 @@ import org.martlet.storageservice.content.ReadabilityCheck;
 /// - Cost: a few requests to each device, for each of the bodies with the most damage.
 /// - Threads: one; blocks.
 record LostBodySearch(StorageCluster storage, InstantSource clock) {
-  private static final int MOST_BODIES = 20;
+  static final int MOST_BODIES = 20;
 
-  /// @param fragments as the devices name them
-  List<RecordHead> among(List<String> fragments) {
-    Multiset<BodyName> bodies = HashMultiset.create();
-    fragments.forEach(name -> bodies.add(FragmentName.parse(name).body()));
+  /// @param bodies each as often as it has damaged fragments
+  List<RecordHead> among(Multiset<BodyName> bodies) {
     Devices devices = Devices.withinReach(storage, StorageNodes.PATIENCE);
     List<RecordHead> lost = new ArrayList<>();
     try {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -26,21 +27,24 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.content.ManifestReader;
 import org.martlet.storageservice.content.VersionAddress;
 
-/// Names what multipart uploads have lost as users know it: by the objects that need it. The ledger
-/// of an upload leads from its parts to them.
+/// Names lost parts and segments as users know them: by the objects that need them.
 ///
-/// - Cost: a read of the ledger and of the manifests, for each of the first uploads with a loss.
+/// - Cost: a read of the ledger and of the manifests, for each of the first uploads with a loss;
+///   and a read of up to [#MOST_GUESSES] names, and of the manifests among them.
 /// - Threads: one; blocks.
-final class LostPartNames {
+final class LostPieceNames {
   private static final int MOST_UPLOADS = 20;
+  private static final int MOST_GUESSES = 50;
+  private static final int MOST_PIECES = 10_000;
 
   private final StorageCluster storage;
   private final Ledgers ledgers;
   private final ManifestReader manifests;
   private final Map<String, Ledger> known = new HashMap<>();
-  private final Map<VersionAddress, Set<ObjectPath>> parts = new HashMap<>();
+  private final Map<VersionAddress, Set<ObjectPath>> pieces = new HashMap<>();
+  private final Map<ObjectPath, Optional<VersionAddress>> guesses = new HashMap<>();
 
-  LostPartNames(StorageCluster storage, InstantSource clock) {
+  LostPieceNames(StorageCluster storage, InstantSource clock) {
     this.storage = storage;
     this.ledgers =
         new ClusterLedgers(storage, new TimestampSource(clock), new Random(), attempt -> {});
@@ -101,15 +105,51 @@ final class LostPartNames {
       var manifest =
           new VersionAddress(
               holder.name().path(), holder.name().policy(), holder.written().version());
-      if (!parts.containsKey(manifest)) {
-        parts.put(manifest, ImmutableSet.copyOf(manifests.pieces(manifest)));
-      }
-      if (parts.get(manifest).contains(part)) {
-        names.add(
-            Damage.inWords(Sheet.shown(manifest.path().toString()), manifest.version().toString()));
-      }
+      nameIfNeeding(manifest, part).ifPresent(names::add);
     }
     return names;
+  }
+
+  /// No segment knows its manifests, so this guesses: clients put the segments of `c/a` below
+  /// `c_segments/a/`, `c+segments/a/`, `c/.file-segments/a/` or `c/a/`.
+  List<String> ofSegment(ObjectPath lost, String version) {
+    String container = String.valueOf(lost.container()).replaceFirst("(?<=.)[_+]segments$", "");
+    String name = String.valueOf(lost.object()).replaceFirst("^\\.file-segments/", "");
+    List<String> names = new ArrayList<>();
+    try {
+      for (int end = name.lastIndexOf('/'); end > 0; end = name.lastIndexOf('/', end - 1)) {
+        var guess = new ObjectPath(lost.account(), container, name.substring(0, end));
+        if (guesses.size() < MOST_GUESSES && guesses.putIfAbsent(guess, Optional.empty()) == null) {
+          guesses.put(guess, manifests.resolve(guess));
+        }
+        for (VersionAddress manifest :
+            guesses.getOrDefault(guess, Optional.empty()).stream().toList()) {
+          nameIfNeeding(manifest, lost).ifPresent(names::add);
+        }
+      }
+      // A manifest reads only the current version of its segment.
+      if (!names.isEmpty()
+          && manifests.resolve(lost).stream()
+              .noneMatch(now -> version.equals(now.version().toString()))) {
+        names.clear();
+      }
+    } catch (Failure unavailable) {
+      // The segment itself is named in any case.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return names;
+  }
+
+  private Optional<String> nameIfNeeding(VersionAddress manifest, ObjectPath piece)
+      throws InterruptedException {
+    if (!pieces.containsKey(manifest)) {
+      pieces.put(
+          manifest, ImmutableSet.copyOf(Iterables.limit(manifests.pieces(manifest), MOST_PIECES)));
+    }
+    return Optional.of(Sheet.shown(manifest.path().toString()))
+        .filter(any -> pieces.getOrDefault(manifest, Set.of()).contains(piece))
+        .map(name -> Damage.inWords(name, manifest.version().toString()));
   }
 
   /// The future object of the record of an open upload.

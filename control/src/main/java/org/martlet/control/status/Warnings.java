@@ -83,7 +83,14 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
               + String.join(", ", Iterables.limit(lost, NAMED_LOSSES))
               + (lost.size() > NAMED_LOSSES ? ", and more" : ""),
           Remedy.of(
-              "bring back the disks that are away. If none has a sound replica, stop the server and try martlet object-server rebuild-index and martlet salvage, which read quarantine/. Otherwise store them again from a backup, or delete these versions. martlet fsck lists the lost objects, and martlet fsck --give-up NAME deletes those that no client can delete"));
+              "bring back the disks that are away. If none has a sound replica, stop the server and try martlet object-server rebuild-index and martlet salvage, which read quarantine/. Otherwise store them again from a backup, or delete these versions. martlet fsck lists all lost objects, also the large objects that need lost segments, and martlet fsck --give-up NAME deletes those that no client can delete"));
+    } else if (clues.damage().hasUncheckedBodies()) {
+      found.add(
+          Problem.OBJECTS_DAMAGED,
+          Level.WARNING,
+          "objects",
+          "many erasure-coded bodies lack fragments that were found damaged, and some may be lost",
+          Remedy.anywhere("unless repair ends this soon, check the store", "martlet fsck"));
     }
     clues
         .damage()
