@@ -68,8 +68,9 @@ public record ContentRepair(
       return Optional.empty();
     }
     var address = new VersionAddress(path, access.containerOf(path).policy(), head.version());
-    Optional<Kind> trouble = check(caller).of(address);
-    if (ownsBytes(head) && trouble.equals(Optional.of(Kind.UNCHECKED))) {
+    ReadabilityCheck check = check(caller);
+    Optional<Kind> trouble = check.of(address);
+    if (trouble.equals(Optional.of(Kind.UNCHECKED)) && !check.hasSkippedPieces()) {
       throw Failure.unavailable("too few devices tell whether the version has all its bytes");
     }
     return trouble.filter(Kind::isDamage);

@@ -91,6 +91,11 @@ public final class ReadabilityCheck {
         Devices.withinReach(cluster, patience), caller, ByteVerifier.NONE, PIECES_OF_A_REQUEST);
   }
 
+  /// Whether it has met more parts and segments than it follows, which no later attempt changes.
+  boolean hasSkippedPieces() {
+    return piecesLeft.get() < 0;
+  }
+
   public Optional<Kind> of(VersionAddress version) throws InterruptedException {
     return Optional.ofNullable(of(List.of(version)).get(version));
   }

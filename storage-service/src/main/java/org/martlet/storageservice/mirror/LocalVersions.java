@@ -12,6 +12,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ForeignClock;
 import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.RowClocks;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
@@ -60,8 +61,20 @@ public record LocalVersions(
   }
 
   @Override
-  public boolean isListed(VersionId version) throws InterruptedException {
-    return !version.isNull() && rowOf(version).isPresent();
+  public boolean isListed(VersionId version, Timestamp written) throws InterruptedException {
+    if (!version.isNull()) {
+      return rowOf(version).isPresent();
+    }
+    return containers
+        .allRows(new FollowUp(caller), UploadNames.bucketOf(path), oneRow(), "")
+        .stream()
+        .filter(row -> row.kind() == RowClocks.Kind.OBJECT || row.kind() == RowClocks.Kind.MARKER)
+        .anyMatch(row -> row.version().isNull() && row.data().ticks() == written.ticks());
+  }
+
+  private ListingPart oneRow() {
+    String name = String.valueOf(path.object());
+    return ListingPart.first(1).withPrefix(name).before(name + '\1');
   }
 
   private Optional<S3Row> rowOf(VersionId version) throws InterruptedException {
@@ -78,9 +91,8 @@ public record LocalVersions(
   }
 
   private Optional<S3Row> rowAfter(VersionId version) throws InterruptedException {
-    String name = String.valueOf(path.object());
     List<S3Row> rows = new ArrayList<>();
-    ListingPart part = ListingPart.first(1).withPrefix(name).before(name + '\1').after(name);
+    ListingPart part = oneRow().after(String.valueOf(path.object()));
     containers
         .versionRows(new FollowUp(caller), UploadNames.bucketOf(path), part, version.toString())
         .read(rows::add);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.mirror.SentNote;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.large.ManifestEntry;
@@ -22,8 +23,10 @@ public interface NameRecords {
   /// That state, or a later one.
   VersionState describe(VersionId version, ObjectHead seen) throws InterruptedException;
 
-  /// Whether the listing has a version or a delete marker other than `null`.
-  boolean isListed(VersionId version) throws InterruptedException;
+  /// Whether the listing has a version or a delete marker.
+  ///
+  /// @param written tells the writes of the version `null` apart
+  boolean isListed(VersionId version, Timestamp written) throws InterruptedException;
 
   /// The next older version, if it has a body.
   Optional<VersionId> bodyBelow(VersionId version) throws InterruptedException;

@@ -2,6 +2,7 @@ package org.martlet.storageservice.mirror.martlet;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
@@ -63,7 +64,7 @@ record Divergence(Kind kind, Timestamp standIn) {
     if (twin.exists() && VersionState.placeOf(twin.head()).isAfter(since)) {
       throw Delivery.changed();
     }
-    if (isLostHere(here, twin)) {
+    if (isLostHere(here, twin, shown.place())) {
       return of(Kind.ORPHAN, next);
     }
     // The ticks also match the substitute for a delete marker.
@@ -87,12 +88,16 @@ record Divergence(Kind kind, Timestamp standIn) {
     return of(isOrphan ? Kind.ORPHAN : Kind.OWN, next);
   }
 
-  /// A removal takes the row out of the listing. So a listed version without any record is lost.
-  private static boolean isLostHere(Sighting here, Identity.Twin twin) throws InterruptedException {
-    if (twin.head().isKnown() || !here.records().isListed(twin.version())) {
+  /// A removal takes the row out of the listing. So a listed write without its record is lost.
+  private static boolean isLostHere(Sighting here, Identity.Twin twin, Timestamp written)
+      throws InterruptedException {
+    Predicate<ObjectHead> knowsWrite =
+        head ->
+            head.isKnown() && (!twin.version().isNull() || head.data().ticks() >= written.ticks());
+    if (knowsWrite.test(twin.head()) || !here.records().isListed(twin.version(), written)) {
       return false;
     }
-    if (here.records().look(Optional.of(twin.version())).isKnown()) {
+    if (knowsWrite.test(here.records().look(Optional.of(twin.version())))) {
       throw Delivery.changed();
     }
     return true;

@@ -297,8 +297,9 @@ final class MemoryName implements NameRecords, NameWrites, NamePast {
   }
 
   @Override
-  public boolean isListed(VersionId version) {
-    return !version.isNull() && Sighting.exists(look(Optional.of(version)));
+  public boolean isListed(VersionId version, Timestamp written) {
+    ObjectHead head = look(Optional.of(version));
+    return Sighting.exists(head) && (!version.isNull() || head.data().ticks() == written.ticks());
   }
 
   @Override
