@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.clusterclient.backend.Placement;
+import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueBatch;
 import org.martlet.common.kv.KeyValueConfig;
@@ -29,6 +31,7 @@ import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.LogUse;
 import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.ByteSize;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.containerserver.listing.row.ListingKeys;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Call;
@@ -143,36 +146,38 @@ class FsckIT {
         .hasSize(3);
   }
 
-  /// Takes these files of the only disk back to their state before some requests.
   private void forget(String files, Call... requests) throws IOException {
-    Path disk = site.disks().getFirst();
-    Map<Path, byte[]> before = new HashMap<>();
-    site.stop();
-    for (Path file : filesOf(disk, files)) {
-      before.put(file, Files.readAllBytes(file));
-    }
-    site.start();
-    Stream.of(requests).forEach(site::must);
-    // A row stays due until its listing is synced, and the status counts it only after a pass.
-    site.must(Call.swift("POST", "").with("X-Account-Meta-Sync", "now"));
-    world.await("the delivery of rows", () -> site.site.first().status().outbox().due() == 0);
-    site.stop();
-    for (Path file : filesOf(disk, files)) {
-      Files.delete(file);
-    }
-    for (var file : before.entrySet()) {
-      Files.write(file.getKey(), file.getValue());
-    }
-    site.start();
+    site.forget(files, () -> Stream.of(requests).forEach(site::must));
   }
 
-  private static List<Path> filesOf(Path disk, String pattern) throws IOException {
-    try (Stream<Path> all = Files.walk(disk)) {
-      return all.filter(
-              file ->
-                  Files.isRegularFile(file) && disk.relativize(file).toString().matches(pattern))
-          .toList();
-    }
+  private static List<String> disksOf(Placement place) {
+    return place.members().stream().map(node -> node.device().device()).toList();
+  }
+
+  /// A listing on the object's own disk would get the row without a request.
+  @Test
+  void aRowThatStaysDueIsNamed() throws IOException {
+    open("disks=1x6");
+    StorageCluster storage = site.site.first().storage();
+    List<String> ofListing = disksOf(storage.place(ObjectPath.container("AUTH_main", "files")));
+    String name =
+        IntStream.range(0, 1000)
+            .mapToObj(number -> "n".repeat(1000) + number)
+            .filter(
+                one ->
+                    Collections.disjoint(
+                        ofListing,
+                        disksOf(storage.place(ObjectPath.object("AUTH_main", "files", one), 0))))
+            .findFirst()
+            .orElseThrow();
+    world.network.refusing(
+        request -> request.method().equals("UPDATE") && request.body().length() > name.length(),
+        () -> {
+          site.send(Call.s3("PUT", "/files/" + name).document("new"));
+          assertThat(findings("files")).containsExactly("unlisted files/" + name);
+        });
+
+    assertThat(findings("files")).isEmpty();
   }
 
   @Test

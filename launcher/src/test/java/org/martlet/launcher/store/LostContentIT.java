@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.control.status.ClusterStatus;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -236,6 +240,91 @@ class LostContentIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"CODED", "CODED_PARTS"})
+  void statusRemembersAnObjectWithoutAnyFragment(Form form) throws IOException {
+    open("disks=1x3 erasure=2+1");
+    store(form, "/files/a", Map.of());
+    loseAllFragments("/files/a");
+
+    site.stop();
+    site.start();
+
+    assertThat(site.complaints()).anyMatch(line -> line.matches("OBJECTS_LOST.*/files/a"));
+    site.must(Call.s3("DELETE", "/files/a"));
+    site.live(Duration.ofDays(1));
+    assertThat(site.complaints()).isEmpty();
+  }
+
+  /// A read meets the damage of only some fragments, so the rest is left to scrubbing.
+  private void loseAllFragments(String path) throws IOException {
+    site.stop();
+    Set<Path> fragments = blobs();
+    assertThat(fragments).isNotEmpty();
+    flipBits(fragments);
+    site.start();
+    site.live(Duration.ofDays(14));
+    assertThat(blobs()).isEmpty();
+    assertThat(site.complaints().toString()).contains(path);
+  }
+
+  private static void flipBits(Set<Path> blobs) throws IOException {
+    for (Path blob : blobs) {
+      byte[] stored = Files.readAllBytes(blob);
+      stored[stored.length / 2] ^= 1;
+      Files.write(blob, stored);
+    }
+  }
+
+  @Test
+  void deletedObjectsDoNotHideOneThatIsStillLost() throws IOException {
+    open("disks=1x3 erasure=2+1");
+    List<String> paths = IntStream.range(10, 32).mapToObj(number -> "/files/" + number).toList();
+    paths.forEach(path -> site.must(Call.s3("PUT", path).with(CODED).body(new byte[700_000])));
+    loseAllFragments("/files/");
+    String named = site.complaints().toString();
+
+    paths.stream().filter(named::contains).forEach(path -> site.must(Call.s3("DELETE", path)));
+
+    assertThat(site.complaints()).isNotEmpty();
+    assertThat(site.fsck("--json").findings()).hasSize(2);
+    paths.forEach(path -> site.must(Call.s3("DELETE", path)));
+    assertThat(site.fsck("--json").findings()).isEmpty();
+    world.await("a healthy status", () -> site.complaints().isEmpty());
+    site.stop();
+    site.start();
+    assertThat(site.complaints()).isEmpty();
+  }
+
+  @Test
+  void statusNamesTheLargeObjectsOfSegmentsWithUsualNames() throws IOException {
+    open("disks=1x1");
+    site.must(Call.swift("PUT", "/files_segments"));
+    Map<String, String> segments =
+        Map.of(
+            "/files/in/static", "/files_segments/in/static/slo/1700000000.5/9/9/00000000",
+            "/files/hidden", "/files/.file-segments/hidden/1700000000.5/9/00000000",
+            "/files/unusual", "/files_segments/any");
+    segments.forEach(
+        (path, segment) -> {
+          store(Form.BLOB, segment, Map.of());
+          site.must(manifest(path, segment));
+        });
+    store(Form.BLOB, "/files/dynamic/001", Map.of());
+    site.must(Call.swift("PUT", "/files/dynamic").with("X-Object-Manifest", "files/dynamic/"));
+    site.must(Call.s3("PUT", "/files_segments/in/sound").document("sound"));
+    site.must(manifest("/files/in", "/files_segments/in/sound"));
+    lose();
+
+    ClusterStatus.Warning lost = site.site.first().status().warnings().getFirst();
+
+    assertThat(lost.problem().replace("/AUTH_main", "").split(":? |, "))
+        .contains("/files/in/static", "/files/hidden", "/files/dynamic", "/files_segments/any")
+        .doesNotContain("/files/in");
+    assertThat(lost.advice()).contains("martlet fsck lists", "large objects");
+    assertThat(site.fsck("--json").findings()).contains("segment_lost files/unusual");
+  }
+
   private void await(BooleanSupplier condition) {
     for (long begun = System.nanoTime(); !condition.getAsBoolean(); site.runServices()) {
       World.checkPatience("the mirror", begun);
@@ -311,11 +400,7 @@ class LostContentIT {
     String versions = site.must(Call.s3("GET", "/copy?versions")).text();
     Set<Path> ofDestination = Sets.difference(blobs(), ofSource);
     assertThat(ofDestination).hasSizeGreaterThanOrEqualTo(forms.size());
-    for (Path blob : ofDestination) {
-      byte[] stored = Files.readAllBytes(blob);
-      stored[stored.length / 2] ^= 1;
-      Files.write(blob, stored);
-    }
+    flipBits(ofDestination);
     site.live(Duration.ofDays(14));
 
     assertThat(verify()).containsAll(forms.stream().map(Form::name).toList());
@@ -333,6 +418,55 @@ class LostContentIT {
     assertThat(site.must(Call.s3("GET", "/copy?versions")).text()).isEqualTo(versions);
     assertThat(mirror().path("state").asString()).isEqualTo("in_sync");
     assertThat(verify()).isEmpty();
+  }
+
+  /// The third machine may have the missing fragment, so the destination cannot tell.
+  @Test
+  void verifyNamesWhatCannotBeCheckedWhileAMachineIsAway() throws IOException {
+    open("disks=3x1 erasure=2+1");
+    site.createVersioned("/sent");
+    site.createVersioned("/copy");
+    List<Form> forms = List.of(Form.BLOB, Form.PARTS, Form.STATIC, Form.DYNAMIC);
+    forms.forEach(form -> store(form, "/sent/" + form, Map.of()));
+    Set<Path> before = blobs();
+    site.must(Call.s3("PUT", "/sent?replication").document(RULES, "STANDARD_IA"));
+    awaitWalk();
+    Set<Path> fragments = Sets.difference(blobs(), before);
+    site.site.machines.getLast().stop();
+    assertThat(verify()).as("two fragments of three are enough").isEmpty();
+    flipBits(Sets.filter(fragments, blob -> blob.startsWith(site.disks().getFirst())));
+    forms.forEach(form -> site.send(Call.swift("GET", "/copy/" + form)));
+
+    assertThat(verify()).containsAll(forms.stream().map(Form::name).toList());
+  }
+
+  /// The source's disk goes back to the tombstone of an earlier version `null`.
+  @Test
+  void aLostVersionNullStaysCurrentAtTheDestination() throws IOException {
+    open("second-site=yes");
+    site.play("mirror");
+    String versioning = "<VersioningConfiguration><Status>%s</Status></VersioningConfiguration>";
+    site.must(Call.s3("PUT", "/sent/a").document("earlier"));
+    String rules = RULES.replace("aws:s3:::copy", "martlet:replication::other:sent");
+    site.must(Call.s3("DELETE", "/sent?replication"));
+    site.must(Call.s3("PUT", "/sent?versioning").document(versioning, "Suspended"));
+    site.must(Call.s3("PUT", "/sent/a").document("removed"));
+    site.must(Call.s3("DELETE", "/sent/a?versionId=null"));
+    Supplier<String> there =
+        () -> site.other().client().send(site.other().first(), Call.s3("GET", "/sent/a")).text();
+    site.forget(
+        "(volumes|index|summaries)/.*",
+        () -> {
+          site.must(Call.s3("PUT", "/sent/a").document("latest"));
+          site.must(Call.s3("PUT", "/sent?versioning").document(versioning, "Enabled"));
+          site.must(Call.s3("PUT", "/sent?replication").document(rules, "STANDARD"));
+          await(() -> there.get().equals("latest"));
+        });
+
+    resync();
+
+    assertThat(there.get()).isEqualTo("latest");
+    assertThat(verify()).contains("a");
   }
 
   @Test

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.martlet.control.status.ClusterStatus;
 import org.martlet.launcher.store.model.Violation;
 import org.martlet.launcher.store.world.Answer;
@@ -131,6 +133,38 @@ public final class OpenSite {
 
   public List<Path> disks() {
     return site.machines.stream().flatMap(machine -> machine.disks.stream()).toList();
+  }
+
+  /// Takes these files of the only disk back to their state before some requests.
+  public void forget(String files, Runnable requests) throws IOException {
+    Path disk = disks().getFirst();
+    Map<Path, byte[]> before = new HashMap<>();
+    stop();
+    for (Path file : filesOf(disk, files)) {
+      before.put(file, Files.readAllBytes(file));
+    }
+    start();
+    requests.run();
+    // A row stays due until its listing is synced, and the status counts it only after a pass.
+    must(Call.swift("POST", "").with("X-Account-Meta-Sync", "now"));
+    stage.world.await("the delivery of rows", () -> site.first().status().outbox().due() == 0);
+    stop();
+    for (Path file : filesOf(disk, files)) {
+      Files.delete(file);
+    }
+    for (var file : before.entrySet()) {
+      Files.write(file.getKey(), file.getValue());
+    }
+    start();
+  }
+
+  private static List<Path> filesOf(Path disk, String pattern) throws IOException {
+    try (Stream<Path> all = Files.walk(disk)) {
+      return all.filter(
+              file ->
+                  Files.isRegularFile(file) && disk.relativize(file).toString().matches(pattern))
+          .toList();
+    }
   }
 
   /// Flips a bit wherever the log of a disk has this text.

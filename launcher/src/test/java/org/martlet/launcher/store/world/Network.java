@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.martlet.common.budget.Priority;
@@ -42,6 +43,7 @@ public final class Network {
   private volatile Trap trap;
   private volatile String dead = "";
   private volatile String missed = "";
+  private volatile Predicate<Request> refused = request -> false;
 
   public void cut(String host) {
     cut.add(host);
@@ -67,6 +69,16 @@ public final class Network {
       action.run();
     } finally {
       missed = "";
+    }
+  }
+
+  /// Does something while these requests do not arrive.
+  public void refusing(Predicate<Request> which, Runnable action) {
+    refused = which;
+    try {
+      action.run();
+    } finally {
+      refused = request -> false;
     }
   }
 
@@ -129,8 +141,7 @@ public final class Network {
   }
 
   /// For a version that can be locked, this step is binding, but only the next one shows. So a
-  // stall
-  /// in between delays a removal that disks have accepted.
+  /// stall in between delays a removal that disks have accepted.
   private static boolean decidesRemoval(Request request) {
     return request.method().equals("POST") && request.headers().contains(BackendHeaders.DEADLINES);
   }
@@ -232,7 +243,7 @@ public final class Network {
               && Trap.OF_CLIENT
                   .matcher(request.headers().getOr(BackendHeaders.TRANSACTION, ""))
                   .matches();
-      if (response.isDone() || isMissed || !connects(from, to)) {
+      if (response.isDone() || isMissed || refused.test(request) || !connects(from, to)) {
         refuse();
         return;
       }
