@@ -4,8 +4,8 @@ import java.util.List;
 
 /// What a replica of a container knows of a row. The first constant that any replica tells counts.
 public enum RowVerdict {
-  /// The row is live, but the listing has a later deletion of its version.
-  DELETED_LATER,
+  /// The row is live, but the listing has a later deletion of its version, or later metadata.
+  CHANGED_LATER,
   /// It has this row or a later one. For a deletion, no row will do, too.
   LISTED,
   /// The container is deleted, and the row would not bring it back.

@@ -101,8 +101,8 @@ public final class Containers {
       return info.incarnation().isClosed() ? RowVerdict.CLOSED_CONTAINER : RowVerdict.LISTED;
     }
     Optional<ListingRow> listed = store.read(from -> stored(from, id, row.get()));
-    if (listed.filter(one -> isLaterDeletion(one, row.get())).isPresent()) {
-      return RowVerdict.DELETED_LATER;
+    if (listed.filter(one -> isLaterChange(one, row.get())).isPresent()) {
+      return RowVerdict.CHANGED_LATER;
     }
     if (listed.map(one -> covers(one, row.get())).orElse(!RowType.OBJECTS.isLive(row.get()))) {
       return RowVerdict.LISTED;
@@ -122,11 +122,12 @@ public final class Containers {
   }
 
   /// A record in another storage policy than its row is left to the reconciler.
-  private static boolean isLaterDeletion(ListingRow listed, ListingRow row) {
+  private static boolean isLaterChange(ListingRow listed, ListingRow row) {
     return RowType.OBJECTS.isLive(row)
-        && !RowType.OBJECTS.isLive(listed)
         && listed.policy() == row.policy()
-        && listed.data().isAfter(row.data());
+        && (RowType.OBJECTS.isLive(listed)
+            ? (listed.data().equals(row.data()) && listed.metadata().isAfter(row.metadata()))
+            : listed.data().isAfter(row.data()));
   }
 
   private static boolean covers(ListingRow listed, ListingRow row) {

@@ -127,7 +127,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
           Problem.LOG_DAMAGED,
           Level.CRITICAL,
           device.getKey(),
-          "%s of its volumes are missing or have unreadable entries: unless other disks have those changes, clients may get outdated or deleted objects"
+          "%s of its volumes are missing or have unreadable entries: unless other disks have those changes, clients get 503 for the changed objects"
               .formatted(Words.count(device.getValue())),
           Remedy.anywhere(
               "martlet log names the files. If you still have them, stop the server and put them back. Otherwise check the store, and do what the check says until it finds no damage",

@@ -47,7 +47,7 @@ record ListedCheck(Turn turn, PolicyRecords records) {
           && turn.service().names().wasDeleted(UploadNames.bucketOf(head.path()))) {
         verdict = RowVerdict.DELETED_CONTAINER;
       }
-      if (verdict == RowVerdict.DELETED_LATER) {
+      if (verdict == RowVerdict.CHANGED_LATER) {
         reappeared.add(head);
       } else if (verdict == RowVerdict.UNLISTED && due.contains(head)) {
         turn.tally().add(isLive(head) ? Kind.UNLISTED : Kind.STALE_ROW, head);
@@ -58,7 +58,7 @@ record ListedCheck(Turn turn, PolicyRecords records) {
         turn.tally().add(Kind.BUCKET_DELETED, head);
       }
     }
-    // A client may have deleted them just now. No repair deletes data, or hides that it is back.
+    // A client may have changed them just now. No repair deletes data, or hides that it is back.
     unchanged(reappeared).forEach(head -> turn.tally().add(Kind.REAPPEARED, head));
     for (ObjectPath container : lacking.keySet()) {
       List<RecordHead> some = lacking.get(container);

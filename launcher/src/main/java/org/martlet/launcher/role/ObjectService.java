@@ -111,7 +111,7 @@ final class ObjectService implements AutoCloseable {
                 logs,
                 config,
                 cluster,
-                environment(cluster, runtime),
+                environment(cluster, runtime, config.devices().rejoin()),
                 runtime.budgets()),
             witnesses,
             new FastDrives(
@@ -275,7 +275,7 @@ final class ObjectService implements AutoCloseable {
     return OptionalInt.empty();
   }
 
-  static StoreEnvironment environment(Cluster cluster, SharedRuntime runtime) {
+  static StoreEnvironment environment(Cluster cluster, SharedRuntime runtime, RejoinRule rejoin) {
     return new StoreEnvironment(
         runtime.disk(),
         runtime.databases(),
@@ -285,7 +285,8 @@ final class ObjectService implements AutoCloseable {
         Thread.ofPlatform().daemon().factory(),
         new SecureRandom(),
         cluster.id(),
-        cluster.digestKey().reveal());
+        cluster.digestKey().reveal(),
+        rejoin);
   }
 
   /// The largest part power of all object rings.

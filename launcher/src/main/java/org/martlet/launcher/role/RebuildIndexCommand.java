@@ -3,6 +3,7 @@ package org.martlet.launcher.role;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.martlet.cli.device.DirectoriesCommand;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.kv.KeyValueConfig;
 import org.martlet.control.audit.AuditConfig;
 import org.martlet.control.cluster.Cluster;
@@ -39,7 +40,8 @@ final class RebuildIndexCommand extends DirectoriesCommand {
     RecoveryReport report =
         ClosedDevice.rebuildIndex(
             DeviceStoreConfig.of(directory).forPartPower(ObjectService.partPower(cluster)),
-            ObjectService.environment(cluster, runtime));
+            ObjectService.environment(
+                cluster, runtime, new RejoinRule(true, cluster.reclaimAge())));
     String damage =
         report.damagedBytes() == 0
             ? ""

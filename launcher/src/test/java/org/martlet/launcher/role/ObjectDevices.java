@@ -190,7 +190,8 @@ final class ObjectDevices implements AutoCloseable {
                 Thread.ofPlatform().daemon().factory(),
                 new SecureRandom(),
                 "c1",
-                "cluster secret"));
+                "cluster secret",
+                RejoinRule.DEFAULT));
     store.raiseFormat();
     store.caughtUp(0, CLOCK.instant());
     return store;

@@ -144,7 +144,7 @@ class DamagedLogIT {
   @ValueSource(booleans = {false, true})
   void damageWithoutAKeyIsCriticalUntilACheckFindsNothing(boolean isMissing) throws IOException {
     open("");
-    changeAndCrash(List.of("/files/state", "/history/state", "/files/deleted"));
+    changeAndCrash(List.of("/files/state", "/history/state", "/files/deleted", "/files/untouched"));
     if (isMissing) {
       Files.delete(newestVolume(disk()));
     } else {
@@ -155,6 +155,12 @@ class DamagedLogIT {
     assertThat(salvage().output()).contains("objects are missing or outdated");
     site.start();
     assertThat(site.complaints()).anyMatch(line -> line.startsWith("LOG_DAMAGED"));
+    assertThat(get("/files/state").status()).isEqualTo(503);
+    assertThat(get("/history/state").status()).isEqualTo(isMissing ? 503 : 200);
+    assertThat(get("/files/deleted").status()).isEqualTo(isMissing ? 503 : 404);
+    assertThat(get("/files/later").status()).isEqualTo(isMissing ? 503 : 200);
+    assertThat(get("/files/untouched").text()).isEqualTo("serial 1");
+    assertThat(get("/files/untouche").status()).isEqualTo(404);
 
     site.fsck();
     assertThat(site.complaints()).anyMatch(line -> line.startsWith("LOG_DAMAGED"));
@@ -162,6 +168,8 @@ class DamagedLogIT {
     site.must(Call.s3("PUT", "/files/state").document("serial 3"));
     site.must(Call.s3("DELETE", "/files/deleted"));
     site.must(Call.s3("PUT", "/files/later").document("again"));
+    assertThat(get("/files/state").text()).isEqualTo("serial 3");
+    assertThat(get("/files/deleted").status()).isEqualTo(404);
     String listing = get("/history?versions").text();
     site.must(
         Call.s3("DELETE", "/history/state?versionId=" + Answer.element(listing, "VersionId")));

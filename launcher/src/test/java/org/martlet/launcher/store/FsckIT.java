@@ -241,16 +241,20 @@ class FsckIT {
     String version =
         "/history/a?versionId="
             + site.must(Call.s3("PUT", "/history/a").document("a")).versionId().orElseThrow();
+    site.must(Call.s3("PUT", "/files/posted").document("a"));
     forget(
         "(volumes|index|summaries)/.*",
+        Call.swift("POST", "/files/posted").with("X-Object-Meta-A", "b"),
         Call.s3("DELETE", "/files/sound"),
         Call.s3("DELETE", version));
 
     assertThat(findings("--repair"))
-        .containsExactlyInAnyOrder("reappeared files/sound", "reappeared history/a");
+        .containsExactlyInAnyOrder(
+            "reappeared files/sound", "reappeared history/a", "reappeared files/posted");
     assertThat(site.fsck().code()).isOne();
     assertThat(site.must(Call.s3("GET", "/files/sound")).text()).isEqualTo("sound");
 
+    site.must(Call.swift("POST", "/files/posted").with("X-Object-Meta-A", "b"));
     site.must(Call.s3("DELETE", "/files/sound"));
     site.must(Call.s3("DELETE", version));
     assertThat(findings()).isEmpty();

@@ -15,6 +15,8 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.job.ListedJob;
 import org.martlet.common.ownrows.OwnListings;
+import org.martlet.common.peer.Budget;
+import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.protocol.BackendFields;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendPath;
@@ -38,6 +40,7 @@ import org.martlet.objectserver.server.fragment.FragmentHomes;
 import org.martlet.objectserver.server.object.Answers;
 import org.martlet.objectserver.server.object.ChangeHandler;
 import org.martlet.objectserver.server.object.IntentHandler;
+import org.martlet.objectserver.server.object.ListingComparison;
 import org.martlet.objectserver.server.object.ListingUpdates;
 import org.martlet.objectserver.server.object.ObjectCall;
 import org.martlet.objectserver.server.object.ReadHandler;
@@ -83,6 +86,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   private final Outbox outbox;
   private final ChangeHandler changes;
   private final ReadHandler reads;
+  private final ListingComparison listed;
   private final Standings standings;
   private final ReplicationHandler replication;
   private final FragmentHandler fragments;
@@ -136,6 +140,11 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
             bodies,
             surroundings.clock());
     this.reads = new ReadHandler(primaries, bodies, surroundings.clock(), surroundings.random());
+    var timeouts = outboxConfig.timeouts();
+    var wire =
+        new CallEnvironment(
+            surroundings.client(), cluster.signature(), timeouts, Budget.unlimited());
+    this.listed = new ListingComparison(cluster.containers(), wire);
     this.standings = new Standings(primaries);
     this.replication = replication(listings, buffers, readChunk, rejoin, gate);
     this.inspections = new InspectionHandler(cluster.hasher(), surroundings.ticker()::read);
@@ -343,8 +352,8 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
 
   private CompletableFuture<Response> dispatch(ObjectCall call) {
     return switch (call.server().request().method()) {
-      case "GET" -> reads.get(call);
-      case "HEAD" -> reads.head(call);
+      case "GET" -> listed.check(call).thenCompose(reads::get);
+      case "HEAD" -> listed.check(call).thenCompose(reads::head);
       case "PUT", "POST", "DELETE" -> changes.change(call);
       default -> throw notAllowed();
     };

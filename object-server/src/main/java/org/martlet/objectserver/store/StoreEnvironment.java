@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.kv.KeyValueOpener;
 import org.martlet.common.runtime.LoopTimer;
@@ -28,12 +29,13 @@ public record StoreEnvironment(
     ThreadFactory threads,
     RandomGenerator random,
     String clusterId,
-    String clusterSecret) {
+    String clusterSecret,
+    RejoinRule rejoin) {
 
   /// The same with another disk.
   public StoreEnvironment on(Disk other) {
     return new StoreEnvironment(
-        other, databases, clock, ticker, timers, threads, random, clusterId, clusterSecret);
+        other, databases, clock, ticker, timers, threads, random, clusterId, clusterSecret, rejoin);
   }
 
   /// With the system's ticker, and platform threads.
@@ -53,6 +55,7 @@ public record StoreEnvironment(
         Thread.ofPlatform().daemon().factory(),
         random,
         clusterId,
-        clusterSecret);
+        clusterSecret,
+        RejoinRule.DEFAULT);
   }
 }

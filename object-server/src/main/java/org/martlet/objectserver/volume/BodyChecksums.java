@@ -33,10 +33,6 @@ public final class BodyChecksums {
     return whole;
   }
 
-  int blockCount() {
-    return blocks.length;
-  }
-
   /// Whether the buffer's remaining bytes are this block. Does not change the position.
   boolean matches(int index, ByteBuffer bytes) {
     CRC32C crc = new CRC32C();

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// it.
 ///
 /// - Invariant: an item reaches the file only after its record is on stable storage.
-/// - Durability: synced only at the volume's end. A crash leaves the last records without items.
+/// - Durability: the name with the first group, and the items only at the volume's end.
 /// - Errors: none. After a fault, the rest of this volume gets no summary.
 /// - Threads: the committer's only.
 final class SummaryWriter {
@@ -83,6 +83,7 @@ final class SummaryWriter {
     if (file == null) {
       // Even an empty summary tells a start that its volume has existed.
       file = summaries.create(of.number());
+      summaries.syncEntries();
     }
     if (from == to) {
       return;
@@ -101,7 +102,6 @@ final class SummaryWriter {
       }
       if (file != null) {
         file.force(false);
-        summaries.syncEntries();
       }
       close();
     } catch (IOException e) {

@@ -54,20 +54,15 @@ public final class VolumeDirectory {
     return directory.resolve(HexFormat.of().toHexDigits(number) + SUFFIX);
   }
 
-  /// Reads the headers of all volumes. Removes files that never became a volume: after a crash
-  /// during their creation, they have at most a header.
+  /// Reads the headers of the volumes that the caller does not know. Removes files that never
+  /// became a volume: after a crash during their creation, they have at most a header.
   ///
   /// @throws UnsupportedFormat if a volume has another format or another device's identity
-  public Survey survey() throws IOException {
-    return survey(number -> false);
-  }
-
-  /// The same, but opens no volume that the caller knows already.
   public Survey survey(IntPredicate isKnown) throws IOException {
     return survey(true, isKnown);
   }
 
-  /// The same, but changes nothing, and ignores files that disappear meanwhile.
+  /// Reads all headers, but changes nothing, and ignores files that disappear meanwhile.
   ///
   /// @throws UnsupportedFormat if a volume has another format or another device's identity
   public Survey look() throws IOException {

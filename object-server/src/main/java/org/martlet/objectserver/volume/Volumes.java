@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
@@ -38,6 +39,7 @@ public final class Volumes implements AutoCloseable {
   /// The records that are being read in several steps.
   private final Multiset<RecordLocation> held = HashMultiset.create();
 
+  private final TreeSet<Integer> expected = new TreeSet<>();
   private boolean closed;
 
   public Volumes(VolumeDirectory directory) {
@@ -80,13 +82,19 @@ public final class Volumes implements AutoCloseable {
     return known.sealed();
   }
 
-  /// The oldest volume from this number on; empty if there is none below `to`.
+  /// Notes the volumes that may be put back, so that gone records outlive them.
+  public synchronized void expect(List<Integer> numbers) {
+    expected.addAll(numbers);
+  }
+
+  /// The oldest known or expected volume from this number on; empty if there is none below `to`.
   ///
   /// @param from inclusive
   /// @param to exclusive
   public synchronized OptionalInt oldest(int from, int to) {
-    OptionalInt number = known.ceiling(from);
-    return number.isPresent() && number.getAsInt() < to ? number : OptionalInt.empty();
+    int missing = Objects.requireNonNullElse(expected.ceiling(from), to);
+    int number = Math.min(missing, known.ceiling(from).orElse(to));
+    return number < to ? OptionalInt.of(number) : OptionalInt.empty();
   }
 
   /// Removes a volume without live data. A thread that is reading it can continue.

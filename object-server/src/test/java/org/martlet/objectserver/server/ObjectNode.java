@@ -174,7 +174,8 @@ public final class ObjectNode implements AutoCloseable {
                 Thread.ofPlatform().daemon().factory(),
                 new SecureRandom(),
                 "c1",
-                "cluster secret"));
+                "cluster secret",
+                RejoinRule.DEFAULT));
     server =
         new ObjectServer(
             limits,

@@ -154,7 +154,7 @@ class RecordFormatTest {
   }
 
   private long endFound() throws IOException {
-    VolumeInfo volume = directory.survey().volumes().getLast();
+    VolumeInfo volume = directory.survey(_ -> false).volumes().getLast();
     long first = volume.firstRecord();
     return new VolumeScanner(volumes).findEnd(volume, first, first).offset();
   }
@@ -278,7 +278,7 @@ class RecordFormatTest {
     RecordLocation first = append(1);
     RecordLocation second = append(2);
     assertThat(second.volume()).isEqualTo(2);
-    VolumeInfo next = directory.survey().volumes().getLast();
+    VolumeInfo next = directory.survey(_ -> false).volumes().getLast();
     assertThat(next.previous()).isEqualTo(1);
     assertThat(next.previousEnd()).isEqualTo(first.end());
     assertThat(reader.readEnvelope(KEY, first)).isEqualTo(envelope());
@@ -300,7 +300,7 @@ class RecordFormatTest {
   void aFileThatNeverBecameAVolumeIsRemoved() throws IOException {
     append(1);
     disk.create(directory.path(2)).close();
-    assertThat(directory.survey().volumes()).hasSize(1);
+    assertThat(directory.survey(_ -> false).volumes()).hasSize(1);
     assertThat(disk.exists(directory.path(2))).isFalse();
   }
 }

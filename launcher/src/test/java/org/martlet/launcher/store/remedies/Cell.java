@@ -35,7 +35,9 @@ record Cell(Topology topology, Stop stop, FileKind kind, Harm harm, Optional<For
       for (Stop stop : Stop.values()) {
         for (FileKind kind : FileKind.values()) {
           for (Harm harm : kind.harmsIn(topology)) {
-            cells.add(new Cell(topology, stop, kind, harm, Optional.empty()));
+            if (stop == Stop.CRASH || kind != FileKind.NEWEST_VOLUME) {
+              cells.add(new Cell(topology, stop, kind, harm, Optional.empty()));
+            }
           }
         }
       }

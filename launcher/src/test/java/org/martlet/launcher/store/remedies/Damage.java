@@ -67,12 +67,12 @@ final class Damage {
             && (cell.kind() == FileKind.ENTRY_HEADER || cell.kind() == FileKind.ENTRY_NAME));
   }
 
-  /// Whether neither a log nor an index tells which names the last writes had. This is a limit in
-  /// `docs/durability.md`: reads may give an earlier state, but `status` must not be healthy then.
+  /// Whether neither a log nor an index tells which names the last writes had. Only the listings
+  /// do, which `martlet salvage` does not read. It may then write an earlier state, but must say so.
   boolean leavesNoTrace() {
     return cell.stop() == Cell.Stop.CRASH
-        && cell.kind() == FileKind.ENTRY_HEADER
-        && cell.harm() == Harm.GARBLED
+        && ((cell.kind() == FileKind.ENTRY_HEADER && cell.harm() == Harm.GARBLED)
+            || (cell.kind() == FileKind.NEWEST_VOLUME && cell.harm() == Harm.LOST))
         && cell.topology() != Topology.ONE_OF_THREE;
   }
 
@@ -95,7 +95,7 @@ final class Damage {
             case ENTRY_BODY -> entry.bodyLength() > 0 && flip(entry.file(), entry.body());
             case ENTRY_HEADER -> flip(entry.file(), entry.offset() + 30);
             case ENTRY_NAME -> flip(entry.file(), entry.name() + entry.path().length() - 8);
-            case VOLUME -> hitOnce(entry.file(), 34);
+            case VOLUME, NEWEST_VOLUME -> hitOnce(entry.file(), 34);
             default -> false;
           };
     };

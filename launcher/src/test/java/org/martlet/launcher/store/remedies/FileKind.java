@@ -16,6 +16,9 @@ enum FileKind {
 
   /// The flipped bit lies in the first of the volume's two headers.
   VOLUME("", FLIPPED, AWAY, LOST),
+
+  /// After a crash, no later volume and no index tells of it.
+  NEWEST_VOLUME("", AWAY, LOST),
   BLOB("", FLIPPED, AWAY, LOST),
   FRAGMENT("", FLIPPED, AWAY, LOST),
   SUMMARIES("summaries/.*", FLIPPED, LOST),

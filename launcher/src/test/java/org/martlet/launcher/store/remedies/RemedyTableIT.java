@@ -28,7 +28,7 @@ class RemedyTableIT {
       List.of(
           "one-disk/orderly/(entry-body/flipped|blob/(flipped|away)|summaries/flipped)/all",
           "one-disk/orderly/((listings|notes|identity|cluster-file)/lost|key-file/flipped)/all",
-          "one-disk/crash/(entry-(header|name)/(flipped|garbled)|volume/lost)/all",
+          "one-disk/crash/(entry-(header|name)/(flipped|garbled)|(newest-)?volume/lost)/all",
           "one-disk/crash/(index|listings|last-pass)/flipped/all",
           "one-disk/orderly/blob/flipped/multipart",
           "one-of-three/orderly/((key-file|cluster-file)/flipped|whole-disk/lost)/all",

@@ -25,6 +25,9 @@ import org.martlet.launcher.store.world.World;
 /// Sites that have stored every form, with images of their disks. Storing takes longer than a cell
 /// does, so each cell begins with these images, at the time at which they were taken.
 final class StoredState implements AutoCloseable {
+  /// The object whose writes follow those of the forms.
+  static final String FILLER = "/later/filler";
+
   final World world;
   final OpenSite sites;
 
@@ -141,7 +144,7 @@ final class StoredState implements AutoCloseable {
 
   private void overwriteFiller(Site site, int size) {
     for (int round = 0; round < 4; round++) {
-      must(site, Call.s3("PUT", "/later/filler").body(new byte[size]));
+      must(site, Call.s3("PUT", FILLER).body(new byte[size]));
     }
   }
 
@@ -175,7 +178,6 @@ final class StoredState implements AutoCloseable {
   List<DiskImage> restore(Cell cell) throws IOException {
     stop();
     world.leap(Duration.between(world.time.instant(), stopped.plusSeconds(1)));
-    // A newest volume that is lost in a crash leaves no trace, which is an inherent limit.
     List<DiskImage> crash =
         cell.kind() == FileKind.VOLUME ? crashInLaterVolume : crashInFormsVolume;
     List<DiskImage> images = cell.stop() == Cell.Stop.CRASH ? crash : orderlyStop;

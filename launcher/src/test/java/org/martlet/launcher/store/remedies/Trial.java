@@ -85,7 +85,7 @@ final class Trial {
     for (Expectation expected : state.writer.expectations) {
       Answer answer = at.client().send(at.first(), expected.read());
       Outcome outcome = expected.judge(answer);
-      if (outcome == Outcome.WRONG && !(at == site && damage.leavesNoTrace())) {
+      if (outcome == Outcome.WRONG) {
         broken.put("every answer is right or an error", expected + " gives " + answer.status());
       }
       if (outcome != Outcome.RIGHT) {
@@ -148,8 +148,6 @@ final class Trial {
     List<Expectation> lost =
         unread.stream()
             .filter(one -> one.body().isPresent() && !damage.leavesReplicaOf(one.form()))
-            // A POST that has left no trace has not made its object unreadable.
-            .filter(one -> one.form() != Form.CHANGED || !damage.leavesNoTrace())
             .toList();
     if (lost.isEmpty()) {
       return;
@@ -310,6 +308,9 @@ final class Trial {
 
   /// Remedy 5 of "An object is lost", after which nothing may keep `status` unhealthy.
   private void giveUpTheRest() {
+    if (cell.kind() == FileKind.NEWEST_VOLUME) {
+      operator.send(Call.s3("DELETE", StoredState.FILLER));
+    }
     for (Form form : Form.in(cell.topology())) {
       if (!damage.leavesReplicaOf(form) && !cell.topology().hasSecondSite()) {
         operator.delete(form);

@@ -45,7 +45,7 @@ public final class ClosedDevice {
   public static List<Integer> volumesWithGaps(
       Disk disk, Path root, VolumeDirectory volumes, BlobFiles blobs) throws IOException {
     LogGaps gaps = new LogGaps(disk, root.resolve(DeviceOpening.QUARANTINE), volumes, Instant.MAX);
-    gaps.load(blobs.quarantinedNames());
+    gaps.load(blobs.quarantinedNames(), _ -> false);
     return gaps.volumes();
   }
 

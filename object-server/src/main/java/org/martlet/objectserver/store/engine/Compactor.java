@@ -248,7 +248,7 @@ final class Compactor {
       if (index.refersTo(volume)) {
         empty(volume, sizeOf(volume));
       }
-      if (!index.refersTo(volume)) {
+      if (!index.refersTo(volume) && parts.remains().hasKept(volume, 0)) {
         remove(volume, sizeOf(volume));
       }
     } catch (VolumeRewrite.Stopped e) {
@@ -317,7 +317,8 @@ final class Compactor {
   private boolean cut(int volume, long end) throws IOException {
     parts.notes().table().leaveOut(volume);
     try {
-      if (index.position().volume() <= volume || !flusher.flushNow()) {
+      boolean mayCut = index.position().volume() > volume && parts.remains().hasKept(volume, end);
+      if (!mayCut || !flusher.flushNow()) {
         return false;
       }
       DeviceHealth.Watch watch = parts.health().watch();

@@ -28,11 +28,9 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
 
   private final DeviceParts parts;
   private final CommitQueue queue;
-  private final Remains remains;
   private volatile QuarantineListener listener = (key, recorded) -> {};
 
-  DamagedRecords(DeviceParts parts, CommitQueue queue, Remains remains) {
-    this.remains = remains;
+  DamagedRecords(DeviceParts parts, CommitQueue queue) {
     this.parts = parts;
     this.queue = queue;
   }
@@ -61,11 +59,11 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
                 : Successors.of(key, found, Optional.empty()))
             .filter(any -> parts.format().keepsLosses());
     if (successor.map(DamagedRecords::isLoss).orElse(found.isLive())) {
-      remains.keep(found);
+      parts.remains().keep(found);
     }
     if (replace(key, found, successor)) {
       if (key.isFragment()) {
-        remains.note(key.policy(), FragmentRecords.name(key));
+        parts.remains().note(key.policy(), FragmentRecords.name(key));
       }
       parts.health().faults().quarantined();
       listener.quarantined(key, successor.isPresent());

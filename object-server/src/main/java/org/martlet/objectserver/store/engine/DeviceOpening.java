@@ -83,7 +83,6 @@ final class DeviceOpening {
       OpeningProgress progress,
       DeviceHealth health) {
     this.health = health;
-    this.remains = new Remains(environment.disk(), config.root(), format, health);
     this.config = config;
     this.environment = environment;
     this.disk = environment.disk();
@@ -92,6 +91,7 @@ final class DeviceOpening {
     this.damagedIndex = damagedIndex;
     this.progress = progress;
     this.directory = new VolumeDirectory(disk, config.root().resolve(VOLUMES), format.device());
+    this.remains = new Remains(disk, directory, quarantine, health);
     this.oldIndexes = new OldIndexes(disk, quarantine, INDEX + "-");
     this.blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
     this.gaps = new LogGaps(disk, quarantine, directory, environment.clock().instant());
@@ -99,7 +99,8 @@ final class DeviceOpening {
 
   Opened open() throws IOException {
     makeDirectories();
-    gaps.load(blobs.quarantinedNames());
+    gaps.load(
+        blobs.quarantinedNames(), at -> environment.rejoin().isStale(at, environment.clock()));
     try {
       return bringUp();
     } catch (KeyValueFault e) {
@@ -140,6 +141,7 @@ final class DeviceOpening {
       if ((isLoaded || hasLearnt) && !log.isIndexUsable() && recordLosses(index, log)) {
         log = findLog(index, volumes, false);
       }
+      volumes.expect(gaps.volumes());
       return recover(index, log);
     } catch (IOException | RuntimeException e) {
       index.close();
@@ -166,16 +168,20 @@ final class DeviceOpening {
             ? index.startKeys().volumes().headMap(index.position().volume())
             : Map.of();
     VolumeDirectory.Survey survey = survey(table::containsKey);
+    volumes.knowOnly(survey.volumes());
     table.values().stream()
         .filter(volume -> survey.skipped().contains(volume.number()))
         .forEach(volumes::add);
-    survey.volumes().forEach(volumes::add);
     Map<Integer, Long> ends = sealedEnds(survey.volumes());
     long cut = cutTail(volumes, survey.volumes(), index.position(), ends);
-    if (!isLoaded
-        || (survey.unreadable().isEmpty()
-            && !gaps.isAnyFilled()
-            && !isAhead(index, volumes, readableEnds(survey.volumes(), ends)))) {
+    boolean fits = isLoaded && !isAhead(index, volumes, readableEnds(survey.volumes(), ends));
+    for (VolumeInfo volume : survey.volumes()) {
+      if (fits && volume.size() > volume.firstRecord() && isGivenUp(index, volume.number())) {
+        gaps.setAside(directory.path(volume.number()), "is no longer a part of the log");
+        return findLog(index, volumes, true);
+      }
+    }
+    if (!isLoaded || (fits && survey.unreadable().isEmpty() && gaps.filled().isEmpty())) {
       return new Log(volumes, survey.volumes(), ends, cut, isLoaded);
     }
     LOG.error(
@@ -187,6 +193,13 @@ final class DeviceOpening {
     volumes.knowOnly(all);
     sealedEnds(all).forEach(ends::putIfAbsent);
     return new Log(volumes, all, ends, cut, false);
+  }
+
+  /// Whether compaction or a check has given up a volume that the index's table lacks.
+  private boolean isGivenUp(ObjectIndex index, int volume) throws IOException {
+    return (format.keepsStartNotes() && volume < index.position().volume())
+        && !(index.refersTo(volume) || gaps.filled().contains(volume))
+        && !directory.summaries().outlasts(volume, null);
   }
 
   /// Finds the missing volumes that the index need not know: by their summaries, and by successors
@@ -319,6 +332,7 @@ final class DeviceOpening {
             blobs,
             sequences,
             notes,
+            remains,
             health,
             config.kind(),
             new MirrorLimits(config.queue().mirrorEntries()),
@@ -399,10 +413,8 @@ final class DeviceOpening {
       throw new DeviceRefused(e.getMessage());
     }
     for (Path lost : survey.unreadable()) {
-      LOG.error("{} has no valid header: moved to {}", lost, quarantine);
       giveUpVote();
-      disk.rename(lost, quarantine.resolve(lost.getFileName()));
-      disk.syncDirectory(quarantine);
+      gaps.setAside(lost, "has no valid header");
     }
     return survey;
   }

@@ -17,6 +17,7 @@ record DeviceParts(
     BlobFiles blobs,
     Sequences sequences,
     StartNotes notes,
+    Remains remains,
     DeviceHealth health,
     DiskKind kind,
     MirrorLimits mirrorLimits,

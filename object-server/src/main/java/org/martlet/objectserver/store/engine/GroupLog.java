@@ -45,7 +45,7 @@ final class GroupLog {
     this.parts = parts;
     this.change = change;
     // The last free space belongs to deletions.
-    this.summarizes = parts.notes().areKept() && parts.health().roomAtAll() > ROOM_FOR_SUMMARIES;
+    this.summarizes = parts.health().roomAtAll() > ROOM_FOR_SUMMARIES;
     parts.writer().limitZeros(parts.health().roomAtAll() / 4);
   }
 
@@ -158,8 +158,9 @@ final class GroupLog {
 
   private void set(ObjectKey key, @Nullable IndexEntry before, IndexEntry entry) {
     change.set(key, before, entry);
-    if (summarizes) {
-      parts.writer().summarize(entry.record(), SummaryItems.encode(key, entry));
+    if (parts.notes().areKept()) {
+      byte[] item = summarizes ? SummaryItems.encode(key, entry) : new byte[0];
+      parts.writer().summarize(entry.record(), item);
     }
   }
 

@@ -137,9 +137,7 @@ public final class LogDeviceStore implements DeviceStore {
     DeviceStoreConfig.Background background = config.background();
     this.flusher = new IndexFlusher("flush-" + name, parts, background.flush());
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
-    this.damaged =
-        new DamagedRecords(
-            parts, queue, new Remains(environment.disk(), config.root(), format, parts.health()));
+    this.damaged = new DamagedRecords(parts, queue);
     this.reads = new ObjectReads(parts, new BufferPool(), damaged);
     this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
@@ -44,12 +45,23 @@ final class LogGaps {
   }
 
   /// @param names those in `quarantine/`
-  void load(List<String> names) throws IOException {
+  /// @param isTooLongAgo whether a volume that has been away since then must not come back
+  void load(List<String> names, Predicate<Instant> isTooLongAgo) throws IOException {
     for (Matcher name : names.stream().map(FILE::matcher).filter(Matcher::matches).toList()) {
       int volume = HexFormat.fromHexDigits(name.group(1));
       Gap gap = new Gap(volume, HexFormat.fromHexDigitsToLong(name.group(2)));
+      if (sizeOf(volume) > gap.size && isTooLongAgo.test(disk.entry(path(gap)).changed())) {
+        setAside(volumes.path(volume), "was away for longer than the reclaim age");
+      }
       (sizeOf(volume) > gap.size ? filled : gaps).add(gap);
     }
+  }
+
+  /// Moves a volume to quarantine, where a rebuild takes from it only what is still lost.
+  void setAside(Path file, String reason) throws IOException {
+    LOG.error("{} {}: moved to {}", file, reason, quarantine);
+    disk.rename(file, quarantine.resolve(file.getFileName()));
+    disk.syncDirectory(quarantine);
   }
 
   private long sizeOf(int volume) throws IOException {
@@ -74,10 +86,10 @@ final class LogGaps {
     }
   }
 
-  /// Whether a volume that was missing or cut short is back. Then the index must be rebuilt, or
-  /// compaction would take the volume for garbage.
-  boolean isAnyFilled() {
-    return !filled.isEmpty();
+  /// The volumes that were missing or cut short, and are back. The index must be rebuilt for them,
+  /// or compaction would take them for garbage.
+  List<Integer> filled() {
+    return filled.stream().map(Gap::volume).toList();
   }
 
   /// Call this when the rebuilt index is durable.
@@ -95,7 +107,7 @@ final class LogGaps {
   }
 
   int count() {
-    return isExplained ? 0 : volumes().size();
+    return (isExplained || gaps.isEmpty()) ? 0 : volumes().size();
   }
 
   /// A check that began at this moment has found no damage.

@@ -2,8 +2,11 @@ package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.SpaceUse;
@@ -28,13 +31,16 @@ final class Remains {
   private final VolumeDirectory volumes;
   private final Path quarantine;
   private final DeviceHealth health;
+  private final HashSet<Range> due = new HashSet<>();
   private boolean hasMetAny;
 
-  Remains(Disk disk, Path root, DeviceFormat format, DeviceHealth health) {
+  private record Range(int volume, long from, long to) {}
+
+  Remains(Disk disk, VolumeDirectory volumes, Path quarantine, DeviceHealth health) {
     this.health = health;
     this.disk = disk;
-    this.volumes = new VolumeDirectory(disk, root.resolve(DeviceOpening.VOLUMES), format.device());
-    this.quarantine = root.resolve(DeviceOpening.QUARANTINE);
+    this.volumes = volumes;
+    this.quarantine = quarantine;
   }
 
   /// Whether [#keep] has met anything but zeros.
@@ -64,8 +70,23 @@ final class Remains {
     }
   }
 
-  /// Leaves out the zeros at the end. The copy is durable on return.
+  /// Makes a durable copy, but leaves deletions their room. If that fails, the copy stays due.
   synchronized void keep(int volume, long from, long to) {
+    if (!copy(volume, from, to, SpaceUse.CLEANUP)) {
+      due.add(new Range(volume, from, to));
+    }
+  }
+
+  /// Whether a volume may lose its bytes from an offset on. That frees more than the due copies
+  /// take, so they may use the room of compaction.
+  synchronized boolean hasKept(int volume, long from) {
+    Predicate<Range> isHit = one -> one.volume == volume && one.to > from;
+    due.removeIf(isHit.and(one -> copy(volume, one.from, one.to, SpaceUse.CLUSTER)));
+    return due.stream().noneMatch(isHit);
+  }
+
+  /// Leaves out the zeros at the end. Returns false if bytes are left that it could not copy.
+  private boolean copy(int volume, long from, long to, SpaceUse use) {
     Path copy = quarantine.resolve("log-%08x-%016x".formatted(volume, from));
     ByteBuffer piece = ByteBuffer.allocate(PIECE);
     try (DiskFile source = disk.openForRead(volumes.path(volume))) {
@@ -78,11 +99,11 @@ final class Remains {
       }
       hasMetAny |= end > from;
       if (end == from || (disk.exists(copy) && disk.entry(copy).bytes() >= end - from)) {
-        return;
+        return true;
       }
-      if (health.refusal(SpaceUse.METADATA, end - from) != null) {
+      if (health.refusal(use, end - from) != null) {
         LOG.warn("the disk has no room for {}", copy);
-        return;
+        return false;
       }
       disk.delete(copy);
       try (DiskFile target = disk.create(copy)) {
@@ -98,8 +119,10 @@ final class Remains {
         target.force(false);
       }
       disk.syncDirectory(quarantine);
+      return true;
     } catch (IOException e) {
       LOG.warn("the damaged bytes cannot be copied to {}", copy, e);
+      return e instanceof NoSuchFileException;
     }
   }
 }

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +18,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.DiskSpace;
+import org.martlet.common.disk.FaultyDisk;
+import org.martlet.common.disk.SpaceMarks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
+import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
@@ -67,7 +74,6 @@ class DamagedEntryTest {
       if (!isLast) {
         store.submit(Samples.put(2, 300, NEW)).join();
       }
-      machine.disk.syncDirectory(Machine.ROOT.resolve("summaries"));
       return machine.asAfter(CrashChoice.keepNothing());
     }
   }
@@ -219,6 +225,139 @@ class DamagedEntryTest {
     }
   }
 
+  private static Predicate<Path> inQuarantine() {
+    return path -> path.startsWith(Machine.ROOT.resolve("quarantine"));
+  }
+
+  private void assertRestoredByARebuild(byte[] body) throws IOException {
+    try (LogDeviceStore store = rebuilt(machine);
+        OpenObject object = store.open(KEY).orElseThrow()) {
+      assertThat(object.object().record()).isEqualTo(newest);
+      assertThat(Samples.bodyOf(object, 9000)).isEqualTo(body);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CREATE", "WRITE"})
+  void aVolumeStaysUntilItsDamagedBytesAreCopied(DiskOperation refused) throws IOException {
+    crashAfter(Change.PUT, true);
+    Path volume = volume(machine);
+    machine.flip(volume, ENTRY + 170);
+    machine.faults.inject(refused, inQuarantine(), FaultyDisk.Fault.NO_SPACE).andAllAfter();
+    try (LogDeviceStore store = machine.open()) {
+      assertThat(served(store)).isEmpty();
+      store.compact();
+      assertThat(machine.volumes()).contains(volume).hasSize(2);
+      machine.faults.heal();
+      store.compact();
+    }
+
+    assertThat(machine.volumes()).doesNotContain(volume);
+    assertRestoredByARebuild(NEW);
+  }
+
+  @Test
+  void compactionOfANearlyFullDiskCopiesTheDamagedBytesAndGoesOn() throws IOException {
+    crashAfter(Change.PUT, true);
+    Path volume = volume(machine);
+    machine.flip(volume, ENTRY + 170);
+    machine.faults.showSpace(Machine.ROOT, new DiskSpace(3L << 20, 1L << 30));
+    DeviceStoreConfig usual = Machine.config();
+    try (LogDeviceStore store =
+        machine.open(
+            new DeviceStoreConfig(
+                usual.root(),
+                usual.inlineLimit(),
+                usual.volumeLimit(),
+                SpaceMarks.DEFAULT,
+                usual.queue(),
+                usual.background(),
+                usual.leafBits()))) {
+      assertThat(served(store)).isEmpty();
+      store.compact();
+    }
+
+    assertThat(machine.volumes()).doesNotContain(volume);
+    assertRestoredByARebuild(NEW);
+  }
+
+  /// Deletes the object, and lets the device forget that as far as it may.
+  private static void deleteAndReclaim(LogDeviceStore store) throws IOException {
+    store.submit(Samples.delete(1, 500)).join();
+    long sequence = store.lookup(KEY).orElseThrow().sequence();
+    store.submit(new Mutation.Forget(KEY, Mutation.Forget.Reason.PURGED, sequence)).join();
+  }
+
+  private void compactAll() throws IOException {
+    for (int round = 0; round < 3; round++) {
+      try (LogDeviceStore store = machine.open()) {
+        store.submit(Samples.put(9, 600 + round, OLD)).join();
+        store.compact();
+      }
+    }
+  }
+
+  /// Within the reclaim age, the device has kept what hides the deleted object.
+  @ParameterizedTest
+  @CsvSource({"1, false", "8, false", "8, true"})
+  void aVolumeThatIsPutBackBringsOnlyWhatIsStillLost(int days, boolean isCutShort)
+      throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(2, 100, NEW)).join();
+      store.submit(Samples.put(1, 100, OLD)).join();
+    }
+    Path volume = volume(machine);
+    byte[] whole = machine.disk.contents().get(volume);
+    machine.disk.delete(volume);
+    if (isCutShort) {
+      putBack(volume, Arrays.copyOf(whole, (int) ENTRY + 8));
+    }
+    try (LogDeviceStore store = machine.open()) {
+      deleteAndReclaim(store);
+    }
+    compactAll();
+    machine.millis.addAndGet(Duration.ofDays(days).toMillis());
+    putBack(volume, whole);
+
+    try (LogDeviceStore store = rebuilt(machine)) {
+      assertThat(store.read(KEY)).isEmpty();
+      assertThat(store.read(Samples.key(2)).orElseThrow().record())
+          .isEqualTo(Samples.record(2, 100, NEW));
+      assertThat(store.quarantine().gaps()).isEqualTo(days == 1 ? 0 : 1);
+      Checks.isConsistent(store);
+    }
+    assertThat(machine.volumes().stream().filter(inQuarantine())).hasSize(days == 1 ? 0 : 1);
+  }
+
+  @Test
+  void aCompactedVolumeFromABackupGoesToQuarantine() throws IOException {
+    try (LogDeviceStore store = machine.open()) {
+      store.submit(Samples.put(1, 100, OLD)).join();
+    }
+    Path volume = volume(machine);
+    byte[] backup = machine.disk.contents().get(volume);
+    machine.millis.addAndGet(Duration.ofDays(8).toMillis());
+    try (LogDeviceStore store = machine.open()) {
+      deleteAndReclaim(store);
+    }
+    compactAll();
+    putBack(volume, backup);
+
+    try (LogDeviceStore store = rebuilt(machine)) {
+      assertThat(store.read(KEY)).isEmpty();
+      assertThat(store.quarantine().gaps()).isZero();
+    }
+    assertThat(machine.disk.contents())
+        .containsEntry(Machine.ROOT.resolve("quarantine").resolve(volume.getFileName()), backup);
+  }
+
+  private void putBack(Path file, byte[] bytes) throws IOException {
+    machine.disk.delete(file);
+    try (DiskFile back = machine.disk.create(file)) {
+      back.write(ByteBuffer.wrap(bytes), 0);
+    }
+  }
+
   @Test
   void scrubbingKeepsABlobThatComesBackWhileTheDeviceServes() throws IOException {
     try (LogDeviceStore store = machine.open()) {
@@ -274,10 +413,6 @@ class DamagedEntryTest {
     }
     assertThat(machine.volumes()).doesNotContain(volume);
 
-    try (LogDeviceStore store = rebuilt(machine);
-        OpenObject object = store.open(KEY).orElseThrow()) {
-      assertThat(object.object().record()).isEqualTo(newest);
-      assertThat(Samples.bodyOf(object, 9000)).isEqualTo(isBlob ? LARGE : NEW);
-    }
+    assertRestoredByARebuild(isBlob ? LARGE : NEW);
   }
 }

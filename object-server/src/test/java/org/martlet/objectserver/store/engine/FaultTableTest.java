@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskInjection;
@@ -177,7 +178,8 @@ class FaultTableTest {
                 usual.threads(),
                 usual.random(),
                 usual.clusterId(),
-                usual.clusterSecret()));
+                usual.clusterSecret(),
+                RejoinRule.DEFAULT));
     assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Stored.class);
     databases.full.set(true);
     store.checkpoint();

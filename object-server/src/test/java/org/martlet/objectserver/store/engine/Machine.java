@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFile;
@@ -206,7 +207,8 @@ final class Machine {
         StandInThreads.likeTheCaller(),
         random,
         cluster,
-        "cluster secret");
+        "cluster secret",
+        RejoinRule.DEFAULT);
   }
 
   /// What a store on this computer's own disk needs. Its ticker stands: a disk that others keep
@@ -228,7 +230,8 @@ final class Machine {
         Thread.ofPlatform().daemon().factory(),
         new SecureRandom(),
         CLUSTER,
-        "cluster secret");
+        "cluster secret",
+        RejoinRule.DEFAULT);
   }
 
   private Ticker ticker() {
