@@ -8,9 +8,12 @@ import { shown, sizeText } from './words.js';
 const isPlace = one => one.place.role.startsWith('primary');
 const isRight = one => (one.newest ?? one.agrees) && one.sound !== false;
 
+// The verdict is that of `martlet where`. The page has no options, and needs no capitals for emphasis.
+const forPage = line => shown(line).replace(/(: try --policy\S*|(, and|:) ask all devices \(--all\))\.$/, '.').replace('CANNOT', 'cannot');
+
 export function outcome({ kind, healthy, copies, listings, body, content, verdict, not_found }) {
   if (not_found) return shown(verdict[0]);
-  if (content?.trouble || body?.fragments.some(one => fragmentInWords(one)[1])) return verdict[0];
+  if (content?.trouble || body?.fragments.some(one => fragmentInWords(one)[1])) return forPage(verdict[0]).replace(/(?<=\.) .*/, '');
   const all = [...copies, ...listings], places = all.filter(isPlace), newest = all.find(one => one.newest ?? one.agrees);
   if (!newest) return all.some(one => one.state === 'unknown') ? 'No disk that answers has it.' : 'No disk has it.';
   if (newest.state === 'deleted') return healthy ? 'It is deleted.' : 'It is deleted, but not everywhere yet.';
@@ -71,7 +74,7 @@ export function Where({ place }) {
       <span class="with"><input name="path" value=${path} onInput=${event => type(event.target.value)} placeholder="photos/cat.jpg" autocapitalize="off" autocomplete="off" spellcheck=${false} required /><button class="main"><${Icon} name="find" />Find</button></span></label></form>
     ${wrong && html`<pre class="wrong" role="alert">${wrong}</pre>`}
     ${asked && !found && !wrong && html`<p class="soft late" role="status">Every disk that should have it reads the whole object and compares its checksums. Large objects take a while.</p>`}
-    ${found && html`<ul class="verdict">${found.verdict.slice(found.not_found ? 1 : 0).map(line => html`<li>${shown(line).replace(': try --policy.', '.')}</li>`)}</ul>`}
+    ${found && html`<ul class="verdict">${found.verdict.slice(found.not_found ? 1 : 0).map(line => html`<li>${forPage(line)}</li>`)}</ul>`}
     ${found && !found.not_found && html`<${Copies} ...${found} />
       ${found.body && html`<${Fragments} ...${found.body} />`}
       <p class="soft">Swift’s path is ${shown(found.path)}: partition ${found.partition} of the ring ${found.ring}, version ${found.ring_version}.</p>`}`;
