@@ -107,6 +107,12 @@ public final class Ext4Image implements AutoCloseable {
     return String.valueOf(Path.of(found.output().strip()).getFileName());
   }
 
+  /// Makes it refuse writes while files are open, as ext4 does after an error.
+  public void turnReadOnly() throws IOException {
+    command("mount", "-o", "remount,errors=remount-ro", mountPoint.toString());
+    Files.writeString(Path.of("/sys/fs/ext4", deviceName(), "trigger_fs_error"), "a test");
+  }
+
   /// Whatever writes to it blocks until [#thaw].
   public void freeze() {
     command("fsfreeze", "--freeze", mountPoint.toString());

@@ -84,6 +84,19 @@ public final class Home {
     return Files.exists(machineFile());
   }
 
+  /// Whether it takes writes. An ext4 that has turned read-only after an error tells so only when a
+  /// file is opened for writing.
+  public boolean isWritable() {
+    try {
+      if (Files.isRegularFile(machineFile()) && Files.isWritable(machineFile())) {
+        FileChannel.open(machineFile(), StandardOpenOption.WRITE).close();
+      }
+      return Files.isWritable(root);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /// Whether it has every file without which no server starts.
   boolean isWhole() {
     try {

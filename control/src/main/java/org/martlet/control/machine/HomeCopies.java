@@ -37,7 +37,7 @@ public final class HomeCopies {
   private static final Comparator<Home> BY_FITNESS =
       Comparator.comparing(HomeCopies::isUsable)
           .thenComparingLong(HomeCopies::starts)
-          .thenComparing(home -> Files.isWritable(home.root()))
+          .thenComparing(Home::isWritable)
           .thenComparing(home -> !isCopy(home))
           .thenComparingLong(home -> HomeChecksums.of(home).map(HomeChecksums::revision).orElse(0L))
           .thenComparing(Home::root, Comparator.reverseOrder());
@@ -84,7 +84,7 @@ public final class HomeCopies {
             : Stream.concat(Stream.of(home), others.stream()).max(BY_FITNESS).orElseThrow();
     return marked(fittest)
         .filter(named -> isUsable(named) && machineId(named).equals(machineId(fittest)))
-        .filter(named -> Files.isWritable(named.root()) || !Files.isWritable(fittest.root()))
+        .filter(named -> named.isWritable() || !fittest.isWritable())
         .orElse(fittest);
   }
 
@@ -151,7 +151,7 @@ public final class HomeCopies {
   ///
   /// @param disks on which copies may lie, beside those that the home knows
   public static Home mended(Home home, List<Path> disks) {
-    if (Files.isWritable(home.root())) {
+    if (home.isWritable()) {
       new HomeRepair(home, disks).mend().forEach(failure -> LOG.warn("{}", failure));
     }
     return home;

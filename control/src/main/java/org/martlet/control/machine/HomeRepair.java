@@ -107,18 +107,21 @@ public final class HomeRepair {
   private void mend(HomeFile file) throws IOException {
     Entry entry = known.files().get(file.name());
     Optional<Content> found = file.read();
-    if (entry == null || !isDamaged(file, found, entry)) {
+    if (entry == null || entry.sha256().equals(found.map(it -> it.entry().sha256()).orElse(""))) {
       return;
     }
     Optional<byte[]> sound = sound(file.name(), entry);
+    boolean isDamaged = isDamaged(file, found, entry);
     if (sound.isEmpty()) {
-      if (file.isMissing()) {
-        // The servers report a file that they need, and an operator may have erased all copies.
-        return;
+      // An operator may erase all copies of other files. The servers report those that they need.
+      if (file.isMissing()
+          ? file.name().matches("machine.json|etc/cluster.toml|tls/ca.pem")
+          : isDamaged || (found.isPresent() && !isUsable(file))) {
+        throw new IOException("it is damaged or missing, and no copy is sound");
       }
-      throw new IOException("it is damaged, and no copy is sound: restore it from a backup");
+      return;
     }
-    if (file.isMissing() && contradictsLayout(file, sound.get())) {
+    if (!isDamaged || (file.isMissing() && contradictsLayout(file, sound.get()))) {
       return;
     }
     byte[] mended =
@@ -179,12 +182,11 @@ public final class HomeRepair {
   }
 
   private Optional<byte[]> mended(HomeFile file, Content content, byte[] sound) {
-    return HomeFileChange.of(file.name(), sound, content.bytes())
-        .mended(
-            () ->
-                file.name().endsWith(".toml")
-                    ? areSettingsValid.getAsBoolean()
-                    : isWellFormed(file));
+    return HomeFileChange.of(file.name(), sound, content.bytes()).mended(() -> isUsable(file));
+  }
+
+  private boolean isUsable(HomeFile file) {
+    return file.name().endsWith(".toml") ? areSettingsValid.getAsBoolean() : isWellFormed(file);
   }
 
   /// Whether a home or a copy has a key file, and settings for it, that need no mending.

@@ -20,7 +20,9 @@ import org.martlet.common.json.OrEmpty;
 ///
 /// @param refusal why it keeps earlier settings of the cluster in place of the present ones
 /// @param settings all keys; a list of tables is one
-public record SettingsReport(Optional<String> refusal, List<Setting> settings) {
+/// @param damage a sentence for each file of its home that it cannot mend
+public record SettingsReport(
+    Optional<String> refusal, List<Setting> settings, @OrEmpty List<String> damage) {
   /// Where a value comes from.
   public enum Source {
     DEFAULT,

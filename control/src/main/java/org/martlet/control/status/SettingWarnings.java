@@ -14,7 +14,7 @@ import org.martlet.control.settings.SettingsOverview.Row;
 import org.martlet.control.settings.SettingsReport;
 import org.martlet.control.status.ClusterStatus.Level;
 
-/// Tells of machines that do not run with the same settings.
+/// Tells of machines that do not run with the same settings, or whose home has damaged files.
 record SettingWarnings(MachineSettings machines, Findings found) {
   private static final int NAMED = 20;
 
@@ -29,8 +29,21 @@ record SettingWarnings(MachineSettings machines, Findings found) {
           Remedy.of(
               "give that machine what they need, or correct them with martlet config set; it tries again by itself"));
     }
+    machines.reports().forEach(this::damage);
     differences();
     restarts();
+  }
+
+  private void damage(String machine, SettingsReport report) {
+    if (!report.damage().isEmpty()) {
+      found.add(
+          Problem.HOME_FILE_DAMAGED,
+          Level.CRITICAL,
+          machine,
+          String.join("; ", report.damage()),
+          Remedy.of(
+              "make a backup on another machine, or take your last one. On this machine, stop the server, move these files out of the home, and run martlet cluster restore BACKUP. Then copy your own settings and newer keys from the old files"));
+    }
   }
 
   /// A machine that refuses the cluster's settings has its warning already.

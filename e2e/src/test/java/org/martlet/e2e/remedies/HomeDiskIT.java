@@ -53,6 +53,8 @@ class HomeDiskIT {
 
   @AfterEach
   void stop() {
+    // A process that waits for a frozen disk cannot be killed.
+    disks.forEach(disk -> disk.image().thaw());
     if (machine != null) {
       machine.close();
     }
@@ -85,6 +87,62 @@ class HomeDiskIT {
     machine.stop();
     machine.begin("serve").awaitReady();
     assertThat(machine.client().get("/photos/cat").body()).isEqualTo(BODY);
+  }
+
+  @Test
+  void theServerLeavesADiskThatHangs() throws IOException {
+    machine.begin("serve").awaitReady();
+
+    disks.getFirst().image().freeze();
+    assertThat(machine.client().put("/photos/dog", BODY).statusCode()).isEqualTo(201);
+    Waiting.await("the move", () -> machine.log().contains("the home is now"));
+
+    machine.must("config set read_only.allow_deletes true");
+    assertThat(machine.run("status").output()).contains("d1");
+    Path own = Files.writeString(home("d2").resolve("tls/own.key"), "a new key");
+    Waiting.await("the copy", () -> Files.exists(home("d3").resolve(home("d2").relativize(own))));
+    assertThat(machine.client().get("/photos/cat").body()).isEqualTo(BODY);
+
+    disks.getFirst().image().thaw();
+    disks.getFirst().image().cutPower();
+    replace(disks.getFirst());
+  }
+
+  @Test
+  void theHomeLeavesAReadOnlyDiskAndThenOneThatIsRemoved() throws IOException {
+    machine.begin("serve").awaitReady();
+
+    disks.getFirst().image().turnReadOnly();
+    assertThat(machine.client().put("/photos/dog", BODY).statusCode()).isEqualTo(201);
+    Waiting.await("the move", () -> machine.log().contains("the home is now"));
+    machine.must("config set read_only.allow_deletes true");
+
+    disks.add(new Disk(machine.disk("spare"), machine.root()));
+    machine.paste("martlet disk close d1");
+    disks.getFirst().image().unmount();
+    assertThat(machine.paste("martlet disk replace d1 " + machine.disk("spare")))
+        .contains("is online");
+    machine.awaitHealth();
+
+    assertThat(machine.paste("martlet disk remove d2 --yes"))
+        .contains("The home directory is now", "You can unmount");
+    assertThat(home("d2").resolve("keys/master-keys")).doesNotExist();
+    disks.get(1).image().unmount();
+    assertThat(machine.client().get("/photos/cat").body()).isEqualTo(BODY);
+  }
+
+  @Test
+  void theServerStartsThoughTheDiskWithTheHomeIsReadOnly() throws IOException {
+    disks.getFirst().image().turnReadOnly();
+
+    machine.begin("serve").awaitStart();
+
+    Waiting.await("a read", () -> machine.client().get("/photos/cat").statusCode() == 200);
+    assertThat(home("d2").resolve("copy-of")).doesNotExist();
+  }
+
+  private Path home(String disk) {
+    return machine.disk(disk).resolve("martlet-home");
   }
 
   /// Follows "Replace a failed disk" of the manual.

@@ -1,7 +1,6 @@
 package org.martlet.launcher.serve;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,13 +31,14 @@ import org.martlet.launcher.serve.MachineService.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets a running server go on with a copy of its home when the disk with the home fails, or is to
-/// be closed. The servers read their files through a link, so they notice nothing (ADR 85).
+/// Lets a running server go on with a copy of its home when the disk with the home fails, hangs,
+/// or is to be closed. The servers read their files through a link, so they notice nothing (ADR 85).
 ///
 /// - Threads: a chore, and the requests of commands; one move at a time.
 final class HomeFailover {
   private static final Logger LOG = LoggerFactory.getLogger(HomeFailover.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final String HANGS = "hangs";
 
   private final Context context;
   private final Home home;
@@ -115,7 +115,9 @@ final class HomeFailover {
     Optional<String> failure = diskOf(home, machine).flatMap(this::whyFailed);
     try {
       if (failure.isPresent()) {
-        move(failure.get(), otherDisks());
+        // A disk that hangs may come back, and may have the only copy of a new key.
+        String why = failure.get();
+        move(why, why.equals(HANGS) ? upToDate(home, otherDisks()) : otherDisks());
       }
       hasComplained = false;
     } catch (IOException | UserMistake e) {
@@ -127,17 +129,24 @@ final class HomeFailover {
   }
 
   private Optional<String> whyFailed(MachineDisk disk) {
-    return Disks.whyMissing(machine, disk)
-        .or(() -> Optional.of("takes no writes").filter(why -> !Files.isWritable(home.root())));
+    return (hangs(context, disk) ? Optional.of(HANGS) : Disks.whyMissing(machine, disk))
+        .or(() -> Optional.of("takes no writes").filter(why -> !home.isWritable()));
+  }
+
+  /// Whether the object server has found that a write to a disk does not return; does not block.
+  static boolean hangs(Context context, MachineDisk disk) {
+    var states = context.runtime().metrics().registry().find("martlet.object.device.state");
+    return states.tags("device", disk.name(), "state", "hung").gauges().stream()
+        .anyMatch(state -> state.value() > 0);
   }
 
   /// The disks that have a copy from which the server could go on.
   private List<Path> otherDisks() {
     return machine.disks().stream()
         .filter(disk -> !home.root().startsWith(disk.path()))
-        .filter(disk -> Disks.whyMissing(machine, disk).isEmpty())
+        .filter(disk -> !hangs(context, disk) && Disks.whyMissing(machine, disk).isEmpty())
         .map(MachineDisk::path)
-        .filter(disk -> Files.isWritable(HomeCopies.on(disk).root()))
+        .filter(disk -> HomeCopies.on(disk).isWritable())
         .toList();
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.martlet.common.runtime.Chore;
 import org.martlet.common.runtime.Chores;
 import org.martlet.common.runtime.Failures;
@@ -41,7 +42,9 @@ final class HomeKeeper implements AutoCloseable {
   private static final int LOOKS_PER_ROUND = 150;
 
   private final Home home;
+  private final Predicate<MachineDisk> hangs;
   private final Set<String> failing = new HashSet<>();
+  private volatile List<String> damage = List.of();
   private volatile Optional<Chore> chore = Optional.empty();
 
   /// The state of the home that all disks have.
@@ -56,13 +59,16 @@ final class HomeKeeper implements AutoCloseable {
   private List<String> secretsKept = List.of();
   private long looks;
 
-  private HomeKeeper(Home home) {
+  private HomeKeeper(Home home, Predicate<MachineDisk> hangs) {
+    this.hangs = hangs;
     this.home = home;
   }
 
   /// The first copies are durable on return, before any object is stored.
-  static HomeKeeper start(Home home, Chores chores) {
-    HomeKeeper keeper = new HomeKeeper(home);
+  ///
+  /// @param hangs whether a write to a disk would block
+  static HomeKeeper start(Home home, Chores chores, Predicate<MachineDisk> hangs) {
+    HomeKeeper keeper = new HomeKeeper(home, hangs);
     keeper.keep();
     keeper.chore = Optional.of(chores.every("home-copies", INTERVAL, keeper::look));
     return keeper;
@@ -114,7 +120,7 @@ final class HomeKeeper implements AutoCloseable {
           Machine machine = home.machine();
           boolean needed = HomeCopies.isOnDisk(home) || !home.hasCompany(machine.network());
           for (MachineDisk disk : machine.disks()) {
-            if (Disks.whyMissing(machine, disk).isEmpty()) {
+            if (!hangs.test(disk) && Disks.whyMissing(machine, disk).isEmpty()) {
               attempt(disk.path().toString(), () -> keep(repair, disk, needed));
             } else {
               copied = Map.of();
@@ -123,11 +129,16 @@ final class HomeKeeper implements AutoCloseable {
         });
   }
 
-  private static void mend(HomeRepair repair) throws IOException {
-    List<String> failures = repair.mend();
-    if (!failures.isEmpty()) {
-      throw new IOException(String.join("; ", failures));
+  private void mend(HomeRepair repair) throws IOException {
+    damage = repair.mend();
+    if (!damage.isEmpty()) {
+      throw new IOException(String.join("; ", damage));
     }
+  }
+
+  /// A sentence for each file that the last round could not mend; does not block.
+  List<String> damage() {
+    return damage;
   }
 
   private void keep(HomeRepair repair, MachineDisk disk, boolean needed) throws IOException {

@@ -266,14 +266,16 @@ public final class MachineServer {
     Home home = context.home();
     Chores chores = context.runtime().clock().chores();
     Home linked = linked(home, link);
-    HomeKeeper keeper = context.running().add("copies of the home", HomeKeeper.start(home, chores));
+    HomeKeeper keeper = HomeKeeper.start(home, chores, disk -> HomeFailover.hangs(context, disk));
+    context.running().add("copies of the home", keeper);
     link.ifPresent(disk -> HomeFailover.start(context, disk, keeper));
     context.running().add("records on the disks", RecordKeeper.start(home, chores));
     for (MachineService service : services) {
       context.runtime().mount(behind -> service.before(behind, context));
     }
     SettingsKeeper settings =
-        new SettingsKeeper(new ClusterValuesCopy(home), context.cluster(), context.runtime());
+        new SettingsKeeper(
+            new ClusterValuesCopy(home), context.cluster(), context.runtime(), keeper);
     context.runtime().mount(settings::before);
     StorageNode.startBesideProxy(
         linked.etc(), context.cluster(), context.runtime(), context.running());

@@ -30,6 +30,7 @@ final class SettingsKeeper implements SettingsPage.Host {
   private final ClusterValuesCopy copy;
   private final Cluster cluster;
   private final SharedRuntime runtime;
+  private final HomeKeeper keeper;
   private final ClusterValues atStart;
   private ClusterValues inForce;
   private Optional<String> taken = Optional.empty();
@@ -37,7 +38,9 @@ final class SettingsKeeper implements SettingsPage.Host {
   private boolean isStarted;
   private boolean willRetry;
 
-  SettingsKeeper(ClusterValuesCopy copy, Cluster cluster, SharedRuntime runtime) {
+  SettingsKeeper(
+      ClusterValuesCopy copy, Cluster cluster, SharedRuntime runtime, HomeKeeper keeper) {
+    this.keeper = keeper;
     this.copy = copy;
     this.cluster = cluster;
     this.runtime = runtime;
@@ -116,7 +119,7 @@ final class SettingsKeeper implements SettingsPage.Host {
         .forEach(
             (role, entries) ->
                 settings.addAll(SettingsReport.Setting.of(role, entries, inForce, waiting)));
-    return new SettingsReport(refusal, settings);
+    return new SettingsReport(refusal, settings, keeper.damage());
   }
 
   @Override

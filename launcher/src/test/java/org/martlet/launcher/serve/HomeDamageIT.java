@@ -114,7 +114,7 @@ class HomeDamageIT {
 
   /// What a running server does regularly.
   private static void keep(Home served) throws InterruptedException {
-    HomeKeeper.start(served, new Chores()).close();
+    HomeKeeper.start(served, new Chores(), disk -> false).close();
   }
 
   private static String edit(Path file, UnaryOperator<String> change) throws IOException {
@@ -209,6 +209,33 @@ class HomeDamageIT {
             .as("%s of %s", fault, name)
             .hasSameBinaryContentAs(sound.resolve(name));
       }
+    }
+  }
+
+  @Test
+  void aFileWithoutASoundCopyIsReportedUntilItIsWrittenAgain() throws Exception {
+    found(1, true);
+    Path sound = snapshot(home.root());
+    for (Fault fault : Fault.values()) {
+      for (String name : List.of("etc/cluster.toml", "tls/ca.pem")) {
+        Path file = home.root().resolve(name);
+        Fault.ZEROED.strike(home.root().resolve("spare").resolve(name));
+        fault.strike(file);
+        // Without the earlier bytes, a well-formed file that was written looks like an edit.
+        if (fault != Fault.BIT_WRITTEN || name.endsWith(".toml")) {
+          assertThat(damage()).as("%s", fault).singleElement().asString().contains(name);
+        }
+
+        Files.deleteIfExists(file);
+        Files.copy(sound.resolve(name), file);
+        assertThat(damage()).as("%s of %s", fault, name).isEmpty();
+      }
+    }
+  }
+
+  private List<String> damage() throws InterruptedException {
+    try (HomeKeeper keeper = HomeKeeper.start(home, new Chores(), disk -> false)) {
+      return keeper.damage();
     }
   }
 

@@ -23,11 +23,11 @@ class HomeKeeperIT {
     Home home = new Home(root.resolve(place));
     Path second = root.resolve("d2");
     Setup.found(home, Network.ALONE, Optional.empty(), List.of(root.resolve("d1"), second));
-    HomeKeeper.start(home, new Chores()).close();
+    HomeKeeper.start(home, new Chores(), disk -> false).close();
     byte[] ring = Files.readAllBytes(home.ring(RingKind.OBJECT));
 
     Files.writeString(home.ring(RingKind.OBJECT), "rot");
-    HomeKeeper.start(home, new Chores()).close();
+    HomeKeeper.start(home, new Chores(), disk -> false).close();
 
     assertThat(HomeCopies.on(second).ring(RingKind.OBJECT)).hasBinaryContent(ring);
     assertThat(HomeCopies.on(second).clusterFile()).hasSameTextualContentAs(home.clusterFile());
