@@ -33,6 +33,7 @@ public final class HomeCopies {
 
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
   private static final String MARK = "copy-of";
+  private static final String FORMER_HOMES = "etc/former-homes";
 
   private static final Comparator<Home> BY_FITNESS =
       Comparator.comparing(HomeCopies::isUsable)
@@ -186,11 +187,28 @@ public final class HomeCopies {
       }
     }
     try {
+      Optional<Home> former = marked(home);
       Files.deleteIfExists(home.root().resolve(MARK));
       repair.countStart();
+      if (former.isPresent() && !hasMovedFrom(home, former.get())) {
+        String lines = formerHomes(home) + former.get().root() + "\n";
+        new HomeFile(home, FORMER_HOMES).replace(lines.getBytes(UTF_8));
+      }
     } catch (IOException e) {
       LOG.warn("cannot count this start in {}: {}", home.root(), Failures.inWords(e));
     }
+  }
+
+  /// Whether the machine once ran from another home, whose disk it may have given up since.
+  static boolean hasMovedFrom(Home home, Home former) {
+    return formerHomes(home).lines().anyMatch(former.root().toString()::equals);
+  }
+
+  private static String formerHomes(Home home) {
+    return new HomeFile(home, FORMER_HOMES)
+        .read()
+        .map(it -> new String(it.bytes(), UTF_8))
+        .orElse("");
   }
 
   private static boolean isNewer(Home other, HomeRepair repair) {

@@ -122,14 +122,16 @@ public record Homes(Optional<Path> named, Path system) {
         .orElse(named);
   }
 
-  /// A copy of the home of the machine that has a disk, beside that disk or in a usual place.
+  /// A copy of the home of the machine that has a disk, or has had its home there. It lies beside
+  /// that disk or in a usual place.
   private Optional<Home> copyFor(Path disk) {
     return HomeCopies.newest(
         Stream.concat(list(disk.resolve("..").normalize(), "*").stream(), usualDisks().stream())
             .filter(
                 other ->
-                    HomeCopies.machines(HomeCopies.on(other))
-                        .anyMatch(machine -> machine.paths().contains(disk)))
+                    HomeCopies.hasMovedFrom(HomeCopies.on(other), HomeCopies.on(disk))
+                        || HomeCopies.machines(HomeCopies.on(other))
+                            .anyMatch(machine -> machine.paths().contains(disk)))
             .toList());
   }
 

@@ -381,6 +381,25 @@ class HomeDamageIT {
   }
 
   @Test
+  void theFirstHomeIsStillUnderstoodAfterTwoMovesAndTheRemovalOfItsDisk() throws Exception {
+    found(3, true);
+    Path far = Files.createDirectory(root.resolve("far"));
+    Path stranger = root.resolve("d4").resolve("martlet-home");
+
+    for (int gone = 0; gone < 2; gone++) {
+      String name = disks.getFirst().getFileName().toString();
+      Files.move(disks.getFirst(), far.resolve(name));
+      disks = disks.subList(1, disks.size());
+      Home next = start();
+      next.change(machine -> machine.withoutDisk(name));
+      keep(next);
+
+      assertThat(given(home.root())).isEqualTo(HomeCopies.on(disks.getFirst()).root());
+      assertThat(given(stranger)).isEqualTo(stranger);
+    }
+  }
+
+  @Test
   void aChangeOfOneDigitInTheMachineStaysOnlyIfMartletMakesIt() throws Exception {
     found(1, true);
     edit(home.machineFile(), text -> text.replace("8090", "8091"));
