@@ -121,12 +121,14 @@ public final class Containers {
         : Optional.of(RowType.OBJECTS.decode(name, stored.value()));
   }
 
-  /// A record in another storage policy than its row is left to the reconciler.
+  /// A record in another storage policy than its row is left to the reconciler. Metadata that a
+  /// mirror has brought back lacks the offset of its clock.
   private static boolean isLaterChange(ListingRow listed, ListingRow row) {
     return RowType.OBJECTS.isLive(row)
         && listed.policy() == row.policy()
         && (RowType.OBJECTS.isLive(listed)
-            ? (listed.data().equals(row.data()) && listed.metadata().isAfter(row.metadata()))
+            ? (listed.data().equals(row.data())
+                && listed.metadata().ticks() > row.metadata().ticks())
             : listed.data().isAfter(row.data()));
   }
 
