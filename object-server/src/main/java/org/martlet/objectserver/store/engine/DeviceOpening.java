@@ -452,7 +452,13 @@ final class DeviceOpening {
   private IndexReplay replay(ObjectIndex index, Log log, boolean keepsReleased) throws IOException {
     IndexReplay replay =
         new IndexReplay(
-            index, log.volumes(), directory.summaries(), keepsReleased, this::damageFound, remains);
+            index,
+            log.volumes(),
+            gaps.filled(),
+            directory.summaries(),
+            keepsReleased,
+            this::damageFound,
+            remains);
     LogPosition from = index.position();
     LogPosition end = from;
     List<VolumeInfo> left =

@@ -47,6 +47,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
   private final Remains remains;
   private final Set<ObjectKey> survivors = new HashSet<>();
   private final Volumes volumes;
+  private final List<Integer> returned;
   private final ReplayFindings findings = new ReplayFindings();
   private @Nullable List<Long> released;
   private IndexChange change;
@@ -63,10 +64,12 @@ final class IndexReplay implements VolumeScanner.Visitor {
     void found(int volume, boolean isGap) throws IOException;
   }
 
+  /// @param returned the volumes that were away while later ones were written
   /// @param keepsReleased whether the caller wants [#releasedBlobs]
   IndexReplay(
       ObjectIndex index,
       Volumes volumes,
+      List<Integer> returned,
       Summaries summaries,
       boolean keepsReleased,
       DamageListener listener,
@@ -76,6 +79,7 @@ final class IndexReplay implements VolumeScanner.Visitor {
     this.index = index;
     this.scanner = new VolumeScanner(volumes);
     this.volumes = volumes;
+    this.returned = returned;
     this.summaries = summaries;
     this.released = keepsReleased ? new ArrayList<>() : null;
     this.change = index.change();
@@ -149,6 +153,9 @@ final class IndexReplay implements VolumeScanner.Visitor {
         findings.lost(key, entry.sequence(), entry.record());
       } else if (!isLoss(key, before, entry)) {
         findings.replaced(key);
+        if (before != null && wasOverlooked(before, entry)) {
+          findings.overlooked(key, before.record());
+        }
       } else if (before != null && before.isPresent() && !before.isLoss()) {
         // A loss with another clock is that of a later write, which is not in the log.
         boolean isOfBefore = entry.clocks() == null || hasSameData(before, entry);
@@ -160,6 +167,16 @@ final class IndexReplay implements VolumeScanner.Visitor {
     if (change.size() >= BATCH) {
       commit();
     }
+  }
+
+  /// Whether an entry was away when the next one was written, which may then lack its change.
+  private boolean wasOverlooked(IndexEntry before, IndexEntry next) {
+    return returned.contains(before.record().volume())
+        && before.record().volume() != next.record().volume()
+        && !before.isLoss()
+        && before.clocks() != null
+        && next.clocks() != null
+        && !next.clocks().data().isAfter(before.clocks().data());
   }
 
   private static boolean hasSameData(IndexEntry one, IndexEntry other) {

@@ -41,7 +41,9 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
   record LastEntry(long sequence, RecordLocation at) {}
 
   /// @param inLog those that the rebuild has met
-  void restore(Map<ObjectKey, LastEntry> inLog) throws IOException {
+  /// @param overlooked entries that were away while their keys were changed
+  void restore(Map<ObjectKey, LastEntry> inLog, Map<ObjectKey, RecordLocation> overlooked)
+      throws IOException {
     Map<ObjectKey, LastEntry> last = new HashMap<>(inLog);
     for (RescueReader.Copy copy : rescue.quarantined()) {
       IndexEntry now = reads.anyEntry(copy.header().key());
@@ -53,20 +55,27 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
             (one, other) -> one.sequence < other.sequence ? other : one);
       }
     }
-    for (Map.Entry<ObjectKey, LastEntry> lost : last.entrySet()) {
-      try {
-        restore(lost.getKey(), lost.getValue().at);
-      } catch (IOException e) {
-        LOG.warn("{} stays lost: {}", lost.getKey(), e.toString());
+    last.forEach((key, lost) -> restore(key, lost.at, false));
+    overlooked.forEach((key, at) -> restore(key, at, true));
+  }
+
+  private void restore(ObjectKey key, RecordLocation at, boolean isOverlooked) {
+    try {
+      Envelope envelope = rescue.envelope(key, at).orElse(null);
+      if (envelope != null && (isOverlooked ? isPresent(key) : isLost(envelope.record()))) {
+        restore(key, at, envelope);
       }
+    } catch (IOException e) {
+      LOG.warn("{} stays lost: {}", key, e.toString());
     }
   }
 
-  private void restore(ObjectKey key, RecordLocation at) throws IOException {
-    Envelope envelope = rescue.envelope(key, at).orElse(null);
-    if (envelope == null || !isLost(envelope.record())) {
-      return;
-    }
+  private boolean isPresent(ObjectKey key) throws StoreFault {
+    IndexEntry now = reads.entry(key);
+    return now != null && now.isPresent();
+  }
+
+  private void restore(ObjectKey key, RecordLocation at, Envelope envelope) throws IOException {
     DataVersion data = envelope.record().state().data();
     if (data.deleted()) {
       merge(envelope, Optional.empty());
@@ -127,9 +136,10 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
     DueTargets due = new DueTargets(envelope.due());
     MutationOutcome outcome =
         store.submit(new Mutation.Apply(envelope.record(), body, Precondition.NONE, due)).join();
-    if (!(outcome instanceof MutationOutcome.Stored)) {
+    if (outcome instanceof MutationOutcome.Stored) {
+      LOG.warn("{} was lost, and is restored", envelope.record().path());
+    } else if (!(outcome instanceof MutationOutcome.Superseded)) {
       throw new IOException("the device does not take it: " + outcome);
     }
-    LOG.warn("{} was lost, and is restored", envelope.record().path());
   }
 }

@@ -26,6 +26,7 @@ final class ReplayFindings {
 
   private final Map<ObjectKey, Optional<ObjectPath>> damaged = new HashMap<>();
   private final Map<ObjectKey, LossRestorer.LastEntry> beforeLoss = new HashMap<>();
+  private final Map<ObjectKey, RecordLocation> overlooked = new HashMap<>();
   private Optional<Rescue> rescue = Optional.empty();
 
   /// Opens the reader only when the damaged entries are in quarantine.
@@ -43,6 +44,13 @@ final class ReplayFindings {
   void lost(ObjectKey key, long sequence, RecordLocation at) {
     if (beforeLoss.size() < MAX_KEYS) {
       beforeLoss.put(key, new LossRestorer.LastEntry(sequence, at));
+    }
+  }
+
+  /// Notes an entry whose change the later entries of its key may lack.
+  void overlooked(ObjectKey key, RecordLocation at) {
+    if (overlooked.size() < MAX_KEYS) {
+      overlooked.put(key, at);
     }
   }
 
@@ -69,7 +77,7 @@ final class ReplayFindings {
         }
       }
       if (rescue.isPresent()) {
-        new LossRestorer(store, reads, rescue.get().open()).restore(beforeLoss);
+        new LossRestorer(store, reads, rescue.get().open()).restore(beforeLoss, overlooked);
       }
     } catch (IOException e) {
       LOG.error("the damaged entries of the log cannot be looked at now", e);

@@ -198,6 +198,28 @@ class DamagedEntryTest {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void aChangeOfTheEarlierStateDoesNotHideWhatAVolumeBringsBack(Change change) throws IOException {
+    Machine crashed = crashAfter(change, false);
+    Path volume = volume(crashed);
+    Path away = Machine.ROOT.resolve("away");
+    crashed.disk.rename(volume, away);
+    ObjectRecord meanwhile;
+    try (LogDeviceStore store = crashed.open()) {
+      store.submit(Samples.tags(KEY, Samples.at(100), 150)).join();
+      store.submit(Samples.post(1, 160, true)).join();
+      meanwhile = store.read(KEY).orElseThrow().record();
+    }
+    crashed.disk.rename(away, volume);
+
+    try (LogDeviceStore store = crashed.open()) {
+      assertThat(served(store).orElseThrow().state())
+          .isEqualTo(newest.state().merge(meanwhile.state()));
+      Checks.isConsistent(store);
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"PUT, true", "POST, true", "BLOB, false", "DELETE, false"})
   void theSummaryOfAMissingVolumeHidesTheEarlierState(Change change, boolean hasIndex)
       throws IOException {
