@@ -130,7 +130,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
           "%s of its volumes are missing or have unreadable entries: unless other disks have those changes, clients get 503 for the changed objects"
               .formatted(Words.count(device.getValue())),
           Remedy.anywhere(
-              "martlet log names the files. If you still have them, stop the server and put them back. Otherwise check the store, and do what the check says until it finds no damage",
+              "martlet log names the files. If you still have them, stop the server, put them back, and start it with room on the disk. Otherwise check the store, and do what the check says until it finds no damage",
               "martlet fsck"));
     }
   }

@@ -4,6 +4,7 @@ import com.google.common.base.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -61,6 +62,7 @@ final class Compactor {
   private final Ticker ticker;
   private final LogActivity activity;
   private final Set<Integer> failed = new HashSet<>();
+  private final Set<Integer> kept = new HashSet<>();
   private long sealedNanos;
   private volatile CompactionReport report = CompactionReport.NOTHING;
 
@@ -87,6 +89,11 @@ final class Compactor {
     this.pacer = pacers.of(config.bytesPerSecond(), this::isSpaceShort);
     this.tools =
         new VolumeRewrite.Tools(parts, queue, damage, new BufferPool(), this::pace, this::goesOn);
+  }
+
+  /// Leaves these volumes as they are, because the next start needs entries that the index lacks.
+  synchronized void keep(List<Integer> volumes) {
+    kept.addAll(volumes);
   }
 
   /// A rewrite calls this with its progress.
@@ -242,6 +249,9 @@ final class Compactor {
   }
 
   private void compact(int volume) throws KeyValueFault {
+    if (kept.contains(volume)) {
+      return;
+    }
     progress(volume, sizeOf(volume));
     try {
       shortenUntilItFits(volume);

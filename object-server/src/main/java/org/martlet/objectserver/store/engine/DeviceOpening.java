@@ -311,9 +311,6 @@ final class DeviceOpening {
     if (replay.records() > 0 || rebuilds || computed) {
       index.flush();
     }
-    if (!health.isIndexScratch()) {
-      gaps.forgetFilled();
-    }
 
     Sequences sequences = new Sequences(1 + lastEpoch(index.position(), log, noted));
     BlobIds blobIds = new BlobIds(uploads, blobs, sequences, format);

@@ -223,7 +223,7 @@ public final class LogDeviceStore implements DeviceStore {
               config, environment, lock, new Named(format, times, disk, budget), opened);
       store.passes.load();
       store.quarantine.load();
-      store.start(environment.threads(), opened.findings());
+      store.start(environment.threads(), opened.findings(), opened.gaps());
       return store;
     } catch (IOException | RuntimeException e) {
       lock.close();
@@ -231,9 +231,12 @@ public final class LogDeviceStore implements DeviceStore {
     }
   }
 
-  private void start(ThreadFactory threads, ReplayFindings findings) {
+  private void start(ThreadFactory threads, ReplayFindings findings, LogGaps gaps) {
     committerThread.start();
-    findings.settle(this, reads);
+    if (findings.settle(this, reads) && !parts.health().isIndexScratch()) {
+      gaps.forgetFilled();
+    }
+    compactor.keep(gaps.filled());
     loops().forEach(loop -> loop.start(threads));
     LOG.info("{} is open: {}", config.root(), recovery);
   }

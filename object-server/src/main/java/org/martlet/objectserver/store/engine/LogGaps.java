@@ -92,9 +92,13 @@ final class LogGaps {
     return filled.stream().map(Gap::volume).toList();
   }
 
-  /// Call this when the rebuilt index is durable.
-  void forgetFilled() throws IOException {
-    remove(filled);
+  /// Call this when the rebuilt index is durable, and the entries that were away are merged.
+  void forgetFilled() {
+    try {
+      remove(filled);
+    } catch (IOException e) {
+      LOG.warn("the next start rebuilds the index again for the volumes that are back", e);
+    }
   }
 
   /// The number of the newest volume that has a gap; 0 for none.
@@ -106,8 +110,9 @@ final class LogGaps {
     return gaps.stream().map(Gap::volume).distinct().sorted().toList();
   }
 
+  /// A volume that is back counts until its entries are merged.
   int count() {
-    return (isExplained || gaps.isEmpty()) ? 0 : volumes().size();
+    return filled.size() + ((isExplained || gaps.isEmpty()) ? 0 : volumes().size());
   }
 
   /// A check that began at this moment has found no damage.

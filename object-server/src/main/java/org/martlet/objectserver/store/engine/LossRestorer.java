@@ -1,5 +1,6 @@
 package org.martlet.objectserver.store.engine;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
 
   /// @param inLog those that the rebuild has met
   /// @param overlooked entries that were away while their keys were changed
-  void restore(Map<ObjectKey, LastEntry> inLog, Map<ObjectKey, RecordLocation> overlooked)
+  /// @return false if the device has failed to take one of the overlooked entries
+  boolean restore(Map<ObjectKey, LastEntry> inLog, Map<ObjectKey, RecordLocation> overlooked)
       throws IOException {
     Map<ObjectKey, LastEntry> last = new HashMap<>(inLog);
     for (RescueReader.Copy copy : rescue.quarantined()) {
@@ -56,17 +58,25 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
       }
     }
     last.forEach((key, lost) -> restore(key, lost.at, false));
-    overlooked.forEach((key, at) -> restore(key, at, true));
+    boolean isComplete = true;
+    for (var entry : overlooked.entrySet()) {
+      isComplete &= restore(entry.getKey(), entry.getValue(), true);
+    }
+    return isComplete;
   }
 
-  private void restore(ObjectKey key, RecordLocation at, boolean isOverlooked) {
+  /// @return false if the entry is sound, but the device cannot read or store it now
+  @CanIgnoreReturnValue
+  private boolean restore(ObjectKey key, RecordLocation at, boolean isOverlooked) {
     try {
       Envelope envelope = rescue.envelope(key, at).orElse(null);
       if (envelope != null && (isOverlooked ? isPresent(key) : isLost(envelope.record()))) {
         restore(key, at, envelope);
       }
+      return true;
     } catch (IOException e) {
       LOG.warn("{} stays lost: {}", key, e.toString());
+      return e instanceof StoreFault.Damaged || !(e instanceof StoreFault);
     }
   }
 
@@ -138,6 +148,8 @@ record LossRestorer(DeviceStore store, ObjectReads reads, RescueReader rescue) {
         store.submit(new Mutation.Apply(envelope.record(), body, Precondition.NONE, due)).join();
     if (outcome instanceof MutationOutcome.Stored) {
       LOG.warn("{} was lost, and is restored", envelope.record().path());
+    } else if (outcome instanceof MutationOutcome.Refusal refusal) {
+      throw new StoreFault("the device does not take it now: " + refusal, refusal);
     } else if (!(outcome instanceof MutationOutcome.Superseded)) {
       throw new IOException("the device does not take it: " + outcome);
     }

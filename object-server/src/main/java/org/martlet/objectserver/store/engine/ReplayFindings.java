@@ -65,7 +65,9 @@ final class ReplayFindings {
   }
 
   /// Call this when the committer runs. A fault leaves the device as it is.
-  void settle(DeviceStore store, ObjectReads reads) {
+  ///
+  /// @return false if another start may merge overlooked entries that this one could not
+  boolean settle(DeviceStore store, ObjectReads reads) {
     try {
       for (var entry : damaged.entrySet()) {
         try {
@@ -76,11 +78,11 @@ final class ReplayFindings {
           }
         }
       }
-      if (rescue.isPresent()) {
-        new LossRestorer(store, reads, rescue.get().open()).restore(beforeLoss, overlooked);
-      }
+      return rescue.isEmpty()
+          || new LossRestorer(store, reads, rescue.get().open()).restore(beforeLoss, overlooked);
     } catch (IOException e) {
       LOG.error("the damaged entries of the log cannot be looked at now", e);
+      return overlooked.isEmpty();
     }
   }
 }

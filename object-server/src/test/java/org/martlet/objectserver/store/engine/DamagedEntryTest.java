@@ -8,7 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,7 @@ class DamagedEntryTest {
 
   private final Machine machine = Machine.ofNewestFormat();
   private ObjectRecord newest;
+  private ObjectRecord meanwhile;
 
   enum Change {
     PUT,
@@ -200,23 +203,58 @@ class DamagedEntryTest {
   @ParameterizedTest
   @EnumSource
   void aChangeOfTheEarlierStateDoesNotHideWhatAVolumeBringsBack(Change change) throws IOException {
+    assertHasBothChanges(afterAVolumeWasAway(change));
+  }
+
+  /// The key's earlier state was changed while the volume with its newest change was away.
+  private Machine afterAVolumeWasAway(Change change) throws IOException {
     Machine crashed = crashAfter(change, false);
     Path volume = volume(crashed);
     Path away = Machine.ROOT.resolve("away");
     crashed.disk.rename(volume, away);
-    ObjectRecord meanwhile;
     try (LogDeviceStore store = crashed.open()) {
       store.submit(Samples.tags(KEY, Samples.at(100), 150)).join();
       store.submit(Samples.post(1, 160, true)).join();
       meanwhile = store.read(KEY).orElseThrow().record();
     }
     crashed.disk.rename(away, volume);
+    crashed.disk.syncDirectory(volume.getParent());
+    return crashed;
+  }
 
-    try (LogDeviceStore store = crashed.open()) {
+  private void assertHasBothChanges(Machine restarted) throws IOException {
+    try (LogDeviceStore store = restarted.open()) {
       assertThat(served(store).orElseThrow().state())
           .isEqualTo(newest.state().merge(meanwhile.state()));
       Checks.isConsistent(store);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noPowerCutDuringTheStartHidesWhatAVolumeBringsBack(Change change) throws IOException {
+    Machine returned = afterAVolumeWasAway(change);
+    List<Machine> cut = new CopyOnWriteArrayList<>();
+    returned.power.beforeEachCall(() -> cut.add(returned.asAfter(CrashChoice.keepNothing())));
+    try (LogDeviceStore store = returned.open()) {
+      returned.power.beforeEachCall(() -> {});
+    }
+
+    assertThat(cut).isNotEmpty();
+    for (Machine restarted : cut) {
+      assertHasBothChanges(restarted);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aFullDiskDoesNotHideWhatAVolumeBringsBack(Change change) throws IOException {
+    Machine returned = afterAVolumeWasAway(change);
+    returned.disk.capacity(0);
+    returned.open().close();
+    returned.disk.capacity(Long.MAX_VALUE);
+
+    assertHasBothChanges(returned);
   }
 
   @ParameterizedTest
