@@ -30,6 +30,12 @@ public final class BackendFields {
         || isTrue(request, BackendHeaders.OPEN_EXPIRED);
   }
 
+  /// Whether a service wants what a device has, although that lacks a change of the metadata.
+  public static boolean opensOutdated(Headers request) {
+    return isTrue(request, BackendHeaders.REPLICATION)
+        || isTrue(request, BackendHeaders.OPEN_OUTDATED);
+  }
+
   /// The version that a request names.
   public static Optional<VersionId> version(Headers request) {
     @Nullable String value = request.get(BackendHeaders.OBJECT_VERSION);

@@ -180,6 +180,9 @@ public final class BackendHeaders {
   /// `true`: shows an expired object as if it had not expired.
   public static final String OPEN_EXPIRED = "X-Backend-Open-Expired";
 
+  /// `true`: shows metadata although the listing tells of a later POST that the device has lost.
+  public static final String OPEN_OUTDATED = "X-Backend-Open-Outdated";
+
   /// `true`: shows a deleted account or container, with its remaining content.
   public static final String SHOW_DELETED = "X-Backend-Show-Deleted";
 

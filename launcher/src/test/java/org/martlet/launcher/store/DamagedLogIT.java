@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.launcher.store.model.Content;
 import org.martlet.launcher.store.steps.OpenSite;
@@ -87,16 +88,21 @@ class DamagedLogIT {
   /// Overwrites two objects and deletes one, and leaves index and summaries as a crash does.
   private void changeAndCrash(List<String> names) throws IOException {
     names.forEach(name -> site.must(Call.s3("PUT", name).document("serial 1")));
+    crashAfter(
+        Call.s3("PUT", names.get(0)).document("serial 2"),
+        Call.s3("PUT", names.get(1)).document("serial 2"),
+        Call.s3("DELETE", names.get(2)),
+        Call.s3("PUT", "/files/later").document("later"));
+  }
+
+  private void crashAfter(Call... changes) throws IOException {
     site.stop();
     Path flushed = world.newDirectory();
     for (Path file : MoreFiles.listFiles(disk().resolve("index"))) {
       Files.copy(file, flushed.resolve(file.getFileName()));
     }
     site.start();
-    site.must(Call.s3("PUT", names.get(0)).document("serial 2"));
-    site.must(Call.s3("PUT", names.get(1)).document("serial 2"));
-    site.must(Call.s3("DELETE", names.get(2)));
-    site.must(Call.s3("PUT", "/files/later").document("later"));
+    List.of(changes).forEach(site::must);
     site.stop();
     remove(disk().resolve("index"));
     Files.move(flushed, disk().resolve("index"));
@@ -178,6 +184,23 @@ class DamagedLogIT {
     site.stop();
     site.start();
     assertThat(site.complaints()).noneMatch(line -> line.startsWith("LOG_DAMAGED"));
+  }
+
+  @Test
+  void aReadThatOpensExpiredObjectsShowsNoMetadataFromBeforeALostPost() throws IOException {
+    open("");
+    site.must(Call.swift("PUT", "/files/state").with("X-Object-Meta-Serial", "1").document("body"));
+    crashAfter(Call.swift("POST", "/files/state").with("X-Object-Meta-Serial", "2"));
+    Files.delete(newestVolume(disk()));
+    site.site
+        .first()
+        .home
+        .edit(ConfigRole.PROXY_SERVER, toml -> toml.set("client_api", "allow_open_expired", true));
+    site.start();
+
+    Call read = Call.swift("GET", "/files/state");
+    assertThat(site.send(read).status()).isEqualTo(503);
+    assertThat(site.send(read.with("X-Open-Expired", "true")).status()).isEqualTo(503);
   }
 
   /// @return the content of each by its path

@@ -12,6 +12,7 @@ import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.policy.ConditionKey;
 import org.martlet.storageservice.rights.Verdict;
 
@@ -73,7 +74,9 @@ public final class SwiftCaller extends RequestCaller {
   }
 
   @Override
-  public boolean opensExpired() {
-    return RequestFlags.isTrue(request.headers(), "X-Open-Expired");
+  public ObjectVisibility visibility() {
+    return RequestFlags.isTrue(request.headers(), "X-Open-Expired")
+        ? ObjectVisibility.EXPIRED
+        : ObjectVisibility.CURRENT;
   }
 }

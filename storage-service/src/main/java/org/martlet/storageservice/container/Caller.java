@@ -53,9 +53,8 @@ public interface Caller {
     return false;
   }
 
-  /// Whether the caller may open objects that have expired but still exist.
-  default boolean opensExpired() {
-    return false;
+  default ObjectVisibility visibility() {
+    return ObjectVisibility.CURRENT;
   }
 
   /// Whether a deletion leaves a delete marker while versioning is suspended, as at Amazon, even if

@@ -5,6 +5,7 @@ import org.martlet.common.event.EventKind;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.container.Origin;
 
 /// Has all rights, since that to copy was checked before. It also finds expired objects, which stay
@@ -29,8 +30,8 @@ record Importer(String transactionId, Instant at) implements Caller {
   }
 
   @Override
-  public boolean opensExpired() {
-    return true;
+  public ObjectVisibility visibility() {
+    return ObjectVisibility.OUTDATED;
   }
 
   @Override

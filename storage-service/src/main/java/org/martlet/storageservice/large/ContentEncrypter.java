@@ -17,6 +17,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.object.Encrypter;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.InPlaceEncrypter;
@@ -55,8 +56,8 @@ public record ContentEncrypter(
     public void must(Effect effect, ContainerInfo container) {}
 
     @Override
-    public boolean opensExpired() {
-      return true;
+    public ObjectVisibility visibility() {
+      return ObjectVisibility.OUTDATED;
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.container.Origin;
 
 /// A caller that reads the segments of a large object. A missing right becomes a [Failure] like all
@@ -15,23 +16,23 @@ import org.martlet.storageservice.container.Origin;
 /// - Threads: any; the wrapped caller is used by one at a time.
 final class SegmentCaller implements Caller {
   private final Caller caller;
-  private final boolean opensExpired;
+  private final ObjectVisibility visibility;
   private final ReentrantLock lock;
 
   /// One for whom expired segments are gone, since a new manifest must not name them.
   SegmentCaller(Caller caller) {
-    this(caller, false, new ReentrantLock());
+    this(caller, ObjectVisibility.CURRENT, new ReentrantLock());
   }
 
   /// One who opens expired segments if the client may open their expired manifest.
   ///
   /// @param rights the client, or a caller with further rights
   static SegmentCaller reading(Caller client, Caller rights) {
-    return new SegmentCaller(rights, client.opensExpired(), new ReentrantLock());
+    return new SegmentCaller(rights, client.visibility(), new ReentrantLock());
   }
 
-  private SegmentCaller(Caller caller, boolean opensExpired, ReentrantLock lock) {
-    this.opensExpired = opensExpired;
+  private SegmentCaller(Caller caller, ObjectVisibility visibility, ReentrantLock lock) {
+    this.visibility = visibility;
     this.caller = caller;
     this.lock = lock;
   }
@@ -73,12 +74,12 @@ final class SegmentCaller implements Caller {
 
   @Override
   public Caller sentTo(ObjectPath target) {
-    return new SegmentCaller(caller.sentTo(target), opensExpired, lock);
+    return new SegmentCaller(caller.sentTo(target), visibility, lock);
   }
 
   @Override
-  public boolean opensExpired() {
-    return opensExpired;
+  public ObjectVisibility visibility() {
+    return visibility;
   }
 
   /// Does nothing: the log names the policy of the large object, not those of its segments.

@@ -26,6 +26,7 @@ import org.martlet.storageservice.container.CopyPermit;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.LostFailure;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;
 import org.martlet.storageservice.policy.Action;
@@ -119,7 +120,7 @@ public final class ForeignWrites {
 
   private ObjectTarget forReading(Caller caller, ObjectPath path) {
     ContainerInfo container = ObjectAccess.allowed(caller, List.of(), access.containerOf(path));
-    return PlainObjects.target(caller, path, container).openingExpired();
+    return PlainObjects.target(caller, path, container).withVisibility(ObjectVisibility.OUTDATED);
   }
 
   /// Stores a body. Devices commit it only after its MD5 and [NewObject#later] have passed.
@@ -225,7 +226,8 @@ public final class ForeignWrites {
   /// Replaces the metadata of a version as of the slot's clock.
   public void post(Caller caller, Slot slot, VersionId version, Headers metadata)
       throws InterruptedException {
-    ObjectTarget target = target(caller, slot, allowed(caller, slot)).openingExpired();
+    ObjectTarget target =
+        target(caller, slot, allowed(caller, slot)).withVisibility(ObjectVisibility.OUTDATED);
     FieldLimits.check(slot.path(), metadata);
     if (version.isLockable()) {
       ObjectLockConfiguration.refuseChange(metadata);

@@ -7,6 +7,7 @@ import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Selection;
+import org.martlet.storageservice.container.ObjectVisibility;
 
 /// Reads the newest state of an object (`X-Newest`) where no majority decides.
 ///
@@ -28,7 +29,9 @@ final class NewestRead {
       throws InterruptedException {
     // Dates are decided by the head. Conditions on ETags stay: the body may have changed by then.
     Selection ofBody = how.selection().withConditions(how.conditions().withoutDates());
-    BackendRequest open = target.openingExpired().request(how.withBody(), ofBody, now);
+    ObjectTarget expiredToo =
+        target.opensExpired() ? target : target.withVisibility(ObjectVisibility.EXPIRED);
+    BackendRequest open = expiredToo.request(how.withBody(), ofBody, now);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       BackendAnswer head = cluster.newestHead(placement, open);
       Optional<BackendAnswer> decided = withoutBody(head, target, how, now);

@@ -14,13 +14,14 @@ import org.martlet.common.protocol.LockableVersion;
 import org.martlet.common.protocol.Selection;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.ObjectVisibility;
 
 /// An object in the storage policy of its container.
 ///
 /// @param path the object's path
 /// @param policy the storage policy's index
 /// @param transactionId the id of the client's request
-/// @param opensExpired whether it counts as existing after it has expired
+/// @param visibility which states reads and changes take for the object
 /// @param versioning whether writes and deletions keep the current version
 /// @param events the events to store with changes
 /// @param isLockable whether a new version can be locked
@@ -32,7 +33,7 @@ record ObjectTarget(
     ObjectPath path,
     int policy,
     String transactionId,
-    boolean opensExpired,
+    ObjectVisibility visibility,
     Versioning versioning,
     ObjectEvents events,
     boolean isLockable,
@@ -41,7 +42,7 @@ record ObjectTarget(
     Optional<Timestamp> copyAt,
     Optional<Timestamp> commitBy)
     implements Target {
-  /// A target whose changes store no events.
+  /// A target of a service. Its changes store no events.
   ObjectTarget(
       ObjectPath path,
       int policy,
@@ -52,7 +53,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        opensExpired ? ObjectVisibility.OUTDATED : ObjectVisibility.CURRENT,
         versioning,
         ObjectEvents.NONE,
         false,
@@ -68,7 +69,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        visibility,
         versioning,
         events,
         true,
@@ -84,7 +85,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        visibility,
         Versioning.NEVER,
         events,
         isLockable,
@@ -100,7 +101,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        visibility,
         versioning,
         events,
         false,
@@ -116,7 +117,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        visibility,
         versioning,
         ObjectEvents.ofCopy(container),
         isLockable,
@@ -132,7 +133,7 @@ record ObjectTarget(
         path,
         policy,
         transactionId,
-        opensExpired,
+        visibility,
         versioning,
         events,
         isLockable,
@@ -169,7 +170,10 @@ record ObjectTarget(
   public BackendRequest request(DeviceChange change) {
     BackendRequest request =
         BackendRequest.of(
-            events.queued(path, change.withOpenExpired(opensExpired)), path, policy, transactionId);
+            events.queued(path, change.withOpenExpired(opensExpired())),
+            path,
+            policy,
+            transactionId);
     if (isForDeletion) {
       request.headers().set(BackendHeaders.FOR_DELETION, "true");
     }
@@ -177,13 +181,16 @@ record ObjectTarget(
     return request;
   }
 
-  /// The same target, also if it has expired.
-  ObjectTarget openingExpired() {
+  boolean opensExpired() {
+    return visibility != ObjectVisibility.CURRENT;
+  }
+
+  ObjectTarget withVisibility(ObjectVisibility other) {
     return new ObjectTarget(
         path,
         policy,
         transactionId,
-        true,
+        other,
         versioning,
         events,
         isLockable,
@@ -197,7 +204,10 @@ record ObjectTarget(
   ///
   /// @param now decides whether the object has expired
   BackendRequest request(boolean withBody, Selection selection, Timestamp now) {
-    Headers headers = selection.encode(now, opensExpired, versioning);
+    Headers headers = selection.encode(now, opensExpired(), versioning);
+    if (visibility == ObjectVisibility.OUTDATED) {
+      headers.add(BackendHeaders.OPEN_OUTDATED, "true");
+    }
     return BackendRequest.read(withBody, headers, path, policy, transactionId);
   }
 }

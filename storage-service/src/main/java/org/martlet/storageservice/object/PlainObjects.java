@@ -219,7 +219,7 @@ public final class PlainObjects implements Objects {
         path,
         container.policy(),
         caller.transactionId(),
-        caller.opensExpired(),
+        caller.visibility(),
         ContainerVersioning.of(container),
         ObjectEvents.of(container, caller),
         false,

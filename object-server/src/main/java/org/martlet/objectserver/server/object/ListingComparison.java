@@ -80,11 +80,11 @@ public record ListingComparison(ContainerRing containers, CallEnvironment wire) 
     return call;
   }
 
-  /// A service that copies objects opens expired ones. It must see old metadata to replace it, and
-  /// its replacement lacks the offset of the clock.
+  /// A service that copies objects must see old metadata to replace it. Its replacement lacks the
+  /// offset of the clock.
   private static boolean isLater(ObjectCall call, RowClocks row, @Nullable ObjectClocks own) {
     return (own != null && LockableVersion.isSameWrite(row.data(), own.data()))
-        ? (!call.opensExpired()
+        ? (!BackendFields.opensOutdated(call.headers())
             && own.loss().isEmpty()
             && row.metadata().ticks() > own.metadata().ticks())
         : (own == null || row.data().isAfter(own.data()));
