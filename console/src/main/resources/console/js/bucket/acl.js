@@ -11,8 +11,8 @@ import { getDocument, header, headersOf, post, putDocument } from './stored.js';
 /** @typedef {{open: string, readers: string, writers: string, allWrite: boolean}} Acl */
 
 const EVERYBODY = '.r:*';
-const PUBLIC = /^\.(r:|rlistings$|authenticated$)/;
-const NAMES = 'With commas between: account:user, an account for all its users, or a group.';
+const PUBLIC = /^(\.s3:)?\.(r:|rlistings$|authenticated$)/;
+const NAMES = 'With commas between: account:user, an account for all its users, or a group. After .s3: a reader may only list.';
 
 /** @type {Record<string, string>} */
 const OPEN = {
@@ -20,6 +20,8 @@ const OPEN = {
   '.authenticated': 'Every user of the cluster',
   '.r:*': 'Everybody who knows a file’s address',
   '.r:*,.rlistings': 'Everybody, with the list of files',
+  '.s3:.authenticated': 'Every user of the cluster, but only the list of files',
+  '.s3:.r:*': 'Everybody, but only the list of files',
 };
 
 const BLOCKS = {

@@ -67,7 +67,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StsIT {
   private static final AwsCredentials OWNER = AwsBasicCredentials.create("test:tester", "testing");
-  private static final String ROLE = "arn:aws:iam::123456789012:role/made-up";
+  private static final String ROLE = "arn:aws:iam::123456789012:role/any";
   private static final String PASSWORD = "password of ann";
   private static final String ONLY_IN =
       """

@@ -17,8 +17,7 @@ public record MappingRules(List<MappingRule> rules) {
     return new MappingRules(provider.tables("rule", MappingRule::read));
   }
 
-  /// @param role the role that the request asks for. If no rule has it, those without a role count:
-  ///     SDKs demand a role, so users make one up
+  /// @param role the role that the request asks for. If no rule has it, those without a role count
   /// @return empty if no rule lets the subject in, or the result is [#undecided]
   public Optional<ExternalUser> map(Subject subject, String role) {
     List<MappingRule> matching = of(role).filter(rule -> rule.matches(subject)).toList();
@@ -38,8 +37,12 @@ public record MappingRules(List<MappingRule> rules) {
             subject.facts()));
   }
 
+  public boolean hasRole(String role) {
+    return rules.stream().anyMatch(rule -> rule.role().equals(role));
+  }
+
   private Stream<MappingRule> of(String role) {
-    String known = rules.stream().anyMatch(rule -> rule.role().equals(role)) ? role : "";
+    String known = hasRole(role) ? role : "";
     return rules.stream().filter(rule -> rule.role().equals(known));
   }
 

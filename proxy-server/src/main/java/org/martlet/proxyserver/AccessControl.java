@@ -70,7 +70,12 @@ record AccessControl(
     Authenticator lasting = Authenticator.firstOf(asked);
     TemporaryKeys temporary =
         new TemporaryKeys(
-            sessions.tokens(), sessions.revocations(), lasting, sessions.federation(), around);
+            sessions.tokens(),
+            sessions.revocations(),
+            lasting,
+            sessions.federation(),
+            stored.policies()::ofRole,
+            around);
     Authenticator providers = Authenticator.firstOf(List.of(temporary, lasting));
     Filter byToken = new Authentication(providers, decider);
     return new AccessControl(

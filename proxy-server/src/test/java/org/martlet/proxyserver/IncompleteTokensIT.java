@@ -75,6 +75,8 @@ class IncompleteTokensIT {
     String rule =
         "[[identity.oidc.rule]]\nrole = '%s'\nclaims = {%s = '%s'}\naccount = '%s'\npolicies = [%s]\n";
     StringBuilder rules = new StringBuilder();
+    rules.append(
+        rule.formatted("", "roles", "visitor", "test", "'readwrite'").replace("role = ''\n", ""));
     rules.append(rule.formatted("plain", "roles", "staff", "test", "'readwrite'"));
     rules.append(rule.formatted("guarded", "roles", "staff", "test", "'readwrite', 'guard'"));
     for (int role = 0; role < ROLES; role++) {
@@ -198,6 +200,16 @@ class IncompleteTokensIT {
     Map<String, Object> changed = new HashMap<>(claims);
     changed.put(name, value);
     return changed;
+  }
+
+  @Test
+  void aRoleThatNoRuleHasLimitsTheKeyOrIsRefused() throws Exception {
+    Map<String, Object> guest = Map.of("roles", "visitor", "groups", "staff");
+    assertThat(rights(assume("any", guest, ""))).contains("test/payroll");
+    HttpResponse<String> limited = assume("writeonly", guest, "");
+    succeeds(limited);
+    assertThat(rights(limited)).isEmpty();
+    assertThat(assume("auditor", guest, "").body()).contains("names no policy");
   }
 
   @Test

@@ -17,8 +17,8 @@ class RemappedHostsIT {
         new ProxyFixture("[domain_remap]\nstorage_domain = ['example.net']")) {
       S3Asker owner = new S3Asker(proxy, proxy.port(), "test:tester", "testing");
       owner.ask("PUT", "/pub", "", "x-amz-acl", "public-read");
-      owner.ask("PUT", "/pub/e", "hello");
-      owner.ask("PUT", "/pub/pub/e", "nested");
+      owner.ask("PUT", "/pub/e", "hello", "x-amz-acl", "public-read");
+      owner.ask("PUT", "/pub/pub/e", "nested", "x-amz-acl", "public-read");
 
       for (String host : new String[] {"127.0.0.1:8080", "example.net", "s3.example.net"}) {
         assertThat(get(proxy, host, "/pub/e")).contains("x-amz-request-id").endsWith("hello");

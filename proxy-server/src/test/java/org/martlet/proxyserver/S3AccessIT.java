@@ -43,9 +43,21 @@ class S3AccessIT {
     assertThat(answer.body()).contains(text);
   }
 
+  /// Creates a bucket whose objects everybody may read, which no ACL of S3 allows.
+  private void publish(S3Asker owner, String bucket) throws Exception {
+    expect(owner.ask("PUT", bucket, "", PUBLIC), 200, "");
+    String token =
+        owner == other
+            ? proxy.token("test2:tester2", "testing2")
+            : proxy.token("test:tester", "testing");
+    String account = owner == other ? "/v1/AUTH_test2" : "/v1/AUTH_test";
+    String[] acl = {"X-Auth-Token", token, "X-Container-Read", ".r:*,.rlistings"};
+    expect(proxy.ask("POST", account + bucket, "", acl), 204, "");
+  }
+
   @Test
   void everybodyReadsAPublicBucketAndNoOther() throws Exception {
-    expect(tester.ask("PUT", "/open", "", PUBLIC), 200, "");
+    publish(tester, "/open");
     expect(tester.ask("PUT", "/shut", ""), 200, "");
     for (String bucket : new String[] {"/open", "/shut"}) {
       expect(tester.ask("PUT", bucket + "/a", "hello"), 200, "");
@@ -83,10 +95,10 @@ class S3AccessIT {
   void thePathsOfOtherApisHideNoBucketAndNoKey() throws Exception {
     S3Asker owner = new S3Asker(proxy, proxy.port(), "test:tester", "testing");
     S3Asker browser = new S3Asker(proxy, proxy.port(), "", "");
-    expect(owner.ask("PUT", "/open", "", PUBLIC), 200, "");
+    publish(owner, "/open");
     for (String name : "ready healthcheck info crossdomain.xml auth api endpoints".split(" ")) {
       expect(owner.ask("PUT", "/" + name, "", PUBLIC), 200, "");
-      expect(owner.ask("PUT", "/" + name + "/a", "hello"), 200, "");
+      expect(owner.ask("PUT", "/" + name + "/a", "hello", PUBLIC), 200, "");
       expect(owner.ask("GET", "/" + name, ""), 200, "<Key>a</Key>");
       expect(browser.ask("GET", "/" + name + "?list-type=2", ""), 200, "<Key>a</Key>");
       expect(browser.ask("GET", "/" + name + "/a?1699999999", ""), 200, "hello");
@@ -126,7 +138,7 @@ class S3AccessIT {
   void theSharedPortHasOpenBucketsAndAnswersSdks() throws Exception {
     S3Asker shared = new S3Asker(proxy, proxy.port(), "", "");
     for (String bucket : new String[] {"/open", "/auth", "/info", "/infographics"}) {
-      expect(tester.ask("PUT", bucket, "", PUBLIC), 200, "");
+      publish(tester, bucket);
       expect(tester.ask("PUT", bucket + "/v1.0", "hello"), 200, "");
     }
     expect(tester.ask("PUT", "/shut", ""), 200, "");
@@ -197,7 +209,7 @@ class S3AccessIT {
   @Test
   void theNameOfADeletedBucketLeadsItsAccountToNoOther() throws Exception {
     String[] token = {"X-Auth-Token", proxy.token("test:tester", "testing")};
-    expect(other.ask("PUT", "/site", "", PUBLIC), 200, "");
+    publish(other, "/site");
     expect(other.ask("PUT", "/site/a", "theirs"), 200, "");
     expect(tester.ask("PUT", "/box", ""), 200, "");
     expect(proxy.ask("PUT", "/v1/AUTH_test/site", "", token), 201, "");
@@ -220,7 +232,7 @@ class S3AccessIT {
     expect(tester.ask("GET", "/site/b", ""), 200, "given");
     expect(other.ask("PUT", "/site/c", "users", "x-amz-acl", "authenticated-read"), 200, "");
 
-    expect(tester.ask("PUT", "/site", "", PUBLIC), 200, "");
+    publish(tester, "/site");
     expect(tester.ask("PUT", "/site/a", "mine"), 200, "");
     expect(nobody.ask("GET", "/site/a", ""), 200, "mine");
     expect(other.ask("PUT", "/site/a?acl", "", PUBLIC), 200, "");
@@ -233,7 +245,7 @@ class S3AccessIT {
     expect(other.ask("PUT", "/site/a", "theirs", PUBLIC), 200, "");
     expect(other.ask("PUT", "/site/b", "theirs", PUBLIC), 200, "");
     expect(other.ask("DELETE", "/site/b", ""), 204, "");
-    expect(tester.ask("PUT", "/site", "", PUBLIC), 200, "");
+    publish(tester, "/site");
     expect(tester.ask("PUT", "/site/a", "mine"), 200, "");
     expect(nobody.ask("GET", "/site/a", ""), 200, "theirs");
 
@@ -296,7 +308,7 @@ class S3AccessIT {
     String[] token = {"X-Auth-Token", proxy.token("test:tester", "testing")};
     expect(proxy.ask("PUT", "/v1/AUTH_test/mine", "", token), 201, "");
     expect(tester.ask("GET", "/mine/a", ""), 404, "NoSuchKey");
-    expect(nobody.ask("GET", "/mine/a", ""), 200, "theirs");
+    expect(nobody.ask("GET", "/mine", ""), 200, "<Key>a</Key>");
   }
 
   /// In us-east-1, Amazon lets owners do that, and replaces the ACL.
@@ -316,8 +328,8 @@ class S3AccessIT {
     String open = tester.ask("GET", "/box?acl", "").body();
     assertThat(open).contains("AllUsers</URI></Grantee><Permission>WRITE<");
     expect(tester.ask("PUT", "/box?acl", "", "x-amz-acl", "authenticated-read"), 200, "");
-    expect(nobody.ask("GET", "/box/a", ""), 403, "");
-    expect(other.ask("GET", "/box/a", ""), 200, "hello");
+    expect(nobody.ask("GET", "/box", ""), 403, "");
+    expect(other.ask("GET", "/box", ""), 200, "<Key>a</Key>");
     expect(tester.ask("PUT", "/box?acl", open), 200, "");
     expect(nobody.ask("DELETE", "/box/a", ""), 204, "");
     expect(nobody.ask("PUT", "/box/a", "again"), 200, "");
@@ -327,7 +339,7 @@ class S3AccessIT {
     expect(nobody.ask("PUT", "/box?acl", "", "x-amz-acl", "private"), 403, "");
     expect(tester.ask("PUT", "/box?acl", "", "x-amz-acl", "open"), 400, "InvalidArgument");
     expect(tester.ask("PUT", "/box?acl", "", "x-amz-acl", "aws-exec-read"), 501, "");
-    expect(nobody.ask("GET", "/box/a", ""), 200, "again");
+    expect(nobody.ask("GET", "/box", ""), 200, "<Key>a</Key>");
     expect(tester.ask("PUT", "/box", "", "x-amz-acl", "private"), 200, "");
     for (String method : new String[] {"GET", "PUT", "DELETE"}) {
       expect(nobody.ask(method, "/box/a", ""), 403, "AccessDenied");
@@ -349,7 +361,7 @@ class S3AccessIT {
     }
     expect(nobody.ask("PUT", "/box/open", "bad"), 403, "AccessDenied");
 
-    expect(tester.ask("PUT", "/box?acl", "", PUBLIC), 200, "");
+    publish(tester, "/box");
     expect(nobody.ask("GET", "/box/plain", ""), 200, "hidden");
     expect(tester.ask("PUT", "/box/plain?acl", "", "x-amz-acl", "private"), 200, "");
     expect(nobody.ask("GET", "/box/plain", ""), 403, "AccessDenied");
@@ -370,8 +382,8 @@ class S3AccessIT {
     };
     expect(tester.ask("PUT", "/granted", "", toOther), 200, "");
     expect(other.ask("PUT", "/granted/a", "hello", OWNER, "AUTH_test"), 200, "");
-    expect(other.ask("GET", "/granted/a", ""), 200, "hello");
-    expect(nobody.ask("GET", "/granted/a", ""), 403, "");
+    expect(other.ask("GET", "/granted", ""), 200, "<Key>a</Key>");
+    expect(nobody.ask("GET", "/granted", ""), 403, "");
 
     String[] toAll = {"x-amz-grant-read", "uri=" + GROUPS + "AllUsers"};
     expect(tester.ask("PUT", "/granted/b", "for all", toAll), 200, "");
@@ -386,7 +398,7 @@ class S3AccessIT {
     expect(tester.ask("PUT", "/granted/b?acl", "", toOwner), 200, "");
     expect(nobody.ask("GET", "/granted/b", ""), 403, "");
     expect(tester.ask("PUT", "/granted?acl", "", toOwner), 200, "");
-    expect(other.ask("GET", "/granted/a", "", OWNER, "AUTH_test"), 403, "");
+    expect(other.ask("GET", "/granted", "", OWNER, "AUTH_test"), 403, "");
     expect(other.ask("PUT", "/granted/a?acl", "", toAll), 404, "");
   }
 
@@ -457,7 +469,7 @@ class S3AccessIT {
       expect(who.ask("GET", of, "", owner), 200, initiator);
       expect(who.ask("POST", of, document, owner), 200, "<ETag>");
       expect(tester.ask("GET", path, ""), 200, "hello");
-      expect(who.ask("GET", path, "", owner), 200, "hello");
+      expect(who.ask("GET", path, "", owner), 403, "AccessDenied");
 
       String second = begin(who, path, owner);
       expect(who.ask("DELETE", path + "?uploadId=" + second, "", owner), 204, "");

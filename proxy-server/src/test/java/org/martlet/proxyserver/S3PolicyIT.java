@@ -181,7 +181,7 @@ class S3PolicyIT {
 
   @Test
   void aDenialIsNotPassedByAnotherWayToSayTheSame() throws Exception {
-    expect(tester.ask("PUT", "/photos?acl", "", "x-amz-acl", "public-read"), 200, "");
+    publish();
     policy(
         "\"Effect\": \"Deny\", \"Principal\": \"*\","
             + " \"Action\": [\"s3:GetObject\", \"s3:PutBucketVersioning\"], "
@@ -281,7 +281,7 @@ class S3PolicyIT {
   @Test
   void aBlockHoldsOverAcls() throws Exception {
     expect(tester.ask("GET", "/photos?publicAccessBlock", ""), 404, "NoSuchPublicAccessBlock");
-    expect(tester.ask("PUT", "/photos?acl", "", "x-amz-acl", "public-read"), 200, "");
+    publish();
     expect(nobody.ask("GET", "/photos/a", ""), 200, "hello");
     String block =
         "<BlockPublicAcls>true</BlockPublicAcls><IgnorePublicAcls>true</IgnorePublicAcls>"
@@ -311,6 +311,11 @@ class S3PolicyIT {
     expect(tester.ask("PUT", "/photos?policy", "{}"), 400, "MalformedPolicy");
   }
 
+  private void publish() throws Exception {
+    String[] acl = {"X-Container-Read", ".r:*,.rlistings"};
+    assertThat(swift("POST", "", "test:tester", "testing", acl)).isEqualTo(204);
+  }
+
   private void explained(String who, String action, String path, String more, String answer)
       throws Exception {
     String query = "path=" + path + "&as=" + who + "&do=" + action + more;
@@ -324,7 +329,7 @@ class S3PolicyIT {
     String get = "s3:GetObject";
     explained("test:tester", get, "/photos/a", "", "true,\"rule\":\"owner of the account");
     explained("test:reader", get, "/photos/a", "", "false,\"rule\":\"nothing allows it");
-    expect(tester.ask("PUT", "/photos?acl", "", "x-amz-acl", "public-read"), 200, "");
+    publish();
     explained("*", get, "/photos/a", "", "true,\"rule\":\"ACL of the bucket");
     expect(tester.ask("PUT", "/photos/b", "b", "x-amz-acl", "private"), 200, "");
     explained("*", get, "/photos/b", "", "false,\"rule\":\"ACL of the object");
@@ -362,7 +367,7 @@ class S3PolicyIT {
   @Test
   void aBucketIsAWebsiteAtSwiftsAddress() throws Exception {
     expect(tester.ask("GET", "/photos?website", ""), 404, "NoSuchWebsiteConfiguration");
-    expect(tester.ask("PUT", "/photos?acl", "", "x-amz-acl", "public-read"), 200, "");
+    publish();
     expect(tester.ask("PUT", "/photos/index.html", "welcome"), 200, "");
     expect(tester.ask("PUT", "/photos/oh/no.html", "sorry"), 200, "");
     String pages =

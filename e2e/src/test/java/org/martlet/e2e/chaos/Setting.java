@@ -27,18 +27,18 @@ enum Setting {
     }
   },
 
-  /// The ACL lets everybody read.
+  /// The ACL lets everybody list.
   PUBLIC {
     @Override
     Answer change(Call call, String bucket, boolean on) {
       return call.isS3()
           ? call.send("PUT", "/" + bucket + "?acl", "x-amz-acl", on ? "public-read" : "private")
-          : call.send("POST", "/" + bucket, "X-Container-Read", on ? ".r:*" : "");
+          : call.send("POST", "/" + bucket, "X-Container-Read", on ? ".r:*,.rlistings" : "");
     }
 
     @Override
     Optional<Boolean> effect(Call call, String bucket) {
-      return isAllowed(call.via(Call.Api.ANONYMOUS), "/" + bucket + "/public");
+      return isAllowed(call.via(Call.Api.ANONYMOUS), "/" + bucket);
     }
   },
 
@@ -57,7 +57,7 @@ enum Setting {
   };
 
   /// The objects that the bucket must have for [#effect].
-  static final List<String> OBJECTS = List.of("public", "guarded");
+  static final List<String> OBJECTS = List.of("guarded");
 
   abstract Answer change(Call call, String bucket, boolean on);
 

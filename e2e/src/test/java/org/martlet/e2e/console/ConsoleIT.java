@@ -415,7 +415,8 @@ class ConsoleIT extends TenantCase {
   @Test
   void aPrivateFileIsPublishedOnlyOnPurpose() throws IOException {
     try (S3Client s3 = tenant.s3()) {
-      s3.createBucket(to -> to.bucket("site").acl("public-read"));
+      s3.createBucket(to -> to.bucket("site"));
+      client.post("/site", "X-Container-Read", ".r:*,.rlistings");
       s3.putObject(
           to -> to.bucket("site").key("in/secret").acl("private"), RequestBody.fromString("x"));
       LifecycleRule rule =

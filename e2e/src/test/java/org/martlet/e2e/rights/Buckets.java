@@ -32,6 +32,9 @@ record Buckets(Dice dice, Clients clients) {
             .s3("PUT")
             .header("x-amz-bucket-object-lock-enabled", "" + hasLock)
             .headers(acl(bucket)));
+    if (dice.oneIn(2)) {
+      giveSwiftsMeaning(bucket);
+    }
     if (hasLock && dice.oneIn(3)) {
       clients.must(bucket.s3("PUT").query("object-lock").document(Documents.lock(mode(), 1)));
     }
@@ -49,6 +52,18 @@ record Buckets(Dice dice, Clients clients) {
     if (dice.oneIn(3)) {
       String block = Documents.block(BLOCKS.stream().filter(part -> dice.oneIn(2)).toList());
       clients.must(bucket.s3("PUT").query("publicAccessBlock").document(block));
+    }
+  }
+
+  /// Names the same grantees in Swift's ACLs. Those cannot let everybody write.
+  private void giveSwiftsMeaning(Bucket bucket) {
+    Response head = clients.must(bucket.swift("HEAD"));
+    for (String header : List.of("x-container-read", "x-container-write")) {
+      String acl = head.header(header);
+      if (acl.contains(".s3:")) {
+        String plain = acl.replace(".s3:.r:*", ".r:*,.rlistings").replace(".s3:", "");
+        clients.must(bucket.swift("POST").header(header, plain));
+      }
     }
   }
 

@@ -21,7 +21,7 @@ record Need(
   /// Who can do without the right, as long as no policy denies it.
   enum Waiver {
     NOBODY,
-    /// Users whom a write ACL names, and TempURLs.
+    /// Users whom Swift's write ACL names, and TempURLs.
     SWIFT_WRITERS,
     /// Those who may delete the object.
     DELETERS,

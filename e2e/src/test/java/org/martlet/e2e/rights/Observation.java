@@ -101,7 +101,7 @@ record Observation(Effect effect, List<Need> anyOf) {
     if (!now.tag().isEmpty()) {
       all.add(of(Effect.SET_TAGS, Need.of("PutObjectTagging", key)));
     }
-    if (!before.settings().grants().containsAll(now.grants())) {
+    if (!before.settings().swiftGrants().containsAll(now.grants())) {
       all.add(of(Effect.SET_ACL, Need.of("PutObjectAcl", key)));
     }
     String lock = before.settings().lock();

@@ -3,17 +3,22 @@ package org.martlet.e2e.rights;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// Reads the [State] of a bucket as its owner, whom the generated policies exempt.
 record Observer(Clients clients, Bucket bucket) {
   private static final Set<String> OF_RESPONSE =
       Set.of("date", "x-trans-id", "x-openstack-request-id", "connection", "content-location");
+
+  private static final Map<String, String> GROUPS =
+      Map.of(".r:*", "AllUsers", ".authenticated", "AuthenticatedUsers");
 
   State all() {
     return new State(settings(), versions("", (key, id) -> Optional.empty()));
@@ -54,9 +59,17 @@ record Observer(Clients clients, Bucket bucket) {
   private State.Settings settings() {
     Map<String, String> metadata = new TreeMap<>(clients.must(bucket.swift("HEAD")).headers());
     String archive = metadata.getOrDefault("x-history-location", "");
+    Set<String> swiftGrants = new TreeSet<>();
+    for (String permission : List.of("READ", "WRITE")) {
+      String header = "x-container-" + permission.toLowerCase(Locale.ROOT);
+      Stream.of(metadata.getOrDefault(header, "").split(","))
+          .filter(element -> !element.isEmpty() && !element.startsWith(".s3:"))
+          .forEach(name -> swiftGrants.add(permission + " " + GROUPS.getOrDefault(name, name)));
+    }
     metadata.keySet().removeIf(name -> !name.startsWith("x-container-meta-"));
     return new State.Settings(
         grants(bucket.s3("GET")),
+        swiftGrants,
         Response.element(setting("versioning"), "Status"),
         setting("object-lock"),
         new TreeSet<>(Response.all(setting("publicAccessBlock"), "<(\\w+)>true<")),

@@ -42,8 +42,7 @@ record Oracle(Bucket bucket, List<Statement> policy, List<Statement> identities,
                   "PutBucketAcl"))
           .toList();
 
-  private static final Set<String> BY_READ_ACL =
-      Set.of("GetObject", "ListBucket", "ListBucketVersions");
+  private static final Set<String> BY_READ_ACL = Set.of("ListBucket", "ListBucketVersions");
   private static final Set<String> BY_WRITE_ACL = Set.of("PutObject", "DeleteObject");
   private static final Set<String> OF_OWNERS =
       Set.of(
@@ -144,7 +143,7 @@ record Oracle(Bucket bucket, List<Statement> policy, List<Statement> identities,
   private boolean isWaived(Sender sender, Need need) {
     return switch (need.waiver()) {
       case NOBODY -> false;
-      case SWIFT_WRITERS -> names(state.settings().grants(), "WRITE", sender);
+      case SWIFT_WRITERS -> names(state.settings().swiftGrants(), "WRITE", sender);
       case DELETERS -> allows(sender, need.withoutVersionInAction().waivedFor(Need.Waiver.NOBODY));
       case EVERYBODY -> true;
     };
@@ -153,8 +152,9 @@ record Oracle(Bucket bucket, List<Statement> policy, List<Statement> identities,
   private boolean aclAllows(Sender sender, Need need) {
     Set<String> ofBucket = state.settings().grants();
     if (need.action().equals("GetObject")) {
-      Set<String> ofObject = need.object().map(Version::grants).orElse(ofBucket);
-      return names(ofBucket, "READ", sender)
+      Set<String> ofSwift = state.settings().swiftGrants();
+      Set<String> ofObject = need.object().map(Version::grants).orElse(ofSwift);
+      return names(ofSwift, "READ", sender)
           || (!need.isOfEach() && grants(ofObject, "READ", sender));
     }
     return (BY_READ_ACL.contains(need.action()) && grants(ofBucket, "READ", sender))

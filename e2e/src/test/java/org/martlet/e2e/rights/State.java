@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// @param versions by key, and for each key the newest first
 record State(Settings settings, List<Version> versions) {
   /// @param grants such as `READ AllUsers` and `WRITE test:guest`
+  /// @param swiftGrants those among them that have the meaning of Swift's ACLs
   /// @param versioning `Enabled`, `Suspended` or empty
   /// @param lock the document of Object Lock; empty without it
   /// @param block the parts of the public access block that are on
@@ -18,6 +19,7 @@ record State(Settings settings, List<Version> versions) {
   /// @param archive its `X-History-Location`; empty without one
   record Settings(
       Set<String> grants,
+      Set<String> swiftGrants,
       String versioning,
       String lock,
       Set<String> block,

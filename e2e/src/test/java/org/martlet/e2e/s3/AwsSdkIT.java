@@ -265,12 +265,13 @@ class AwsSdkIT {
   void bucketsAndObjectsAreOpenedAndClosedAgain() throws Exception {
     s3.createBucket(request -> request.bucket("open").acl(BucketCannedACL.PUBLIC_READ));
     put("open", "a", bytes(100));
-    assertThat(anonymously("/open/a")).isEqualTo(200);
+    assertThat(anonymously("/open")).isEqualTo(200);
+    assertThat(anonymously("/open/a")).isEqualTo(401);
     GetBucketAclResponse acl = s3.getBucketAcl(request -> request.bucket("open"));
     assertThat(acl.grants().stream().map(Grant::permissionAsString))
         .containsExactly("FULL_CONTROL", "READ");
     s3.putBucketAcl(request -> request.bucket("open").acl(BucketCannedACL.PRIVATE));
-    assertThat(anonymously("/open/a")).isEqualTo(401);
+    assertThat(anonymously("/open")).isEqualTo(401);
     s3.putBucketAcl(
         request ->
             request

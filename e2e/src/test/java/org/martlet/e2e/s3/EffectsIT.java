@@ -272,6 +272,7 @@ class EffectsIT {
   @Test
   void onlyAReaderOfAnObjectMayCompareItsEtag() throws IOException {
     owner.createBucket(r -> r.bucket(bucket).acl("public-read-write"));
+    swiftOwner.post("/" + bucket, "X-Container-Read", ".r:*,.rlistings");
     String etag = owner.putObject(r -> r.bucket(bucket).key("k").acl("private"), TEXT).eTag();
     owner.putObject(r -> r.bucket(bucket).key("open"), TEXT);
     String link = "/" + bucket + "/link";
@@ -373,6 +374,7 @@ class EffectsIT {
     assertThat(swiftGuest.post(object, EXPIRY).statusCode()).isEqualTo(202);
 
     owner.putBucketAcl(r -> r.bucket(bucket).acl("public-read-write"));
+    swiftOwner.post("/" + bucket, "X-Container-Read", ".r:*,.rlistings");
     assertThat(anonymous("GET", tenant.path() + object)).isEqualTo(200);
     assertThat(anonymous("POST", tenant.path() + object, EXPIRY)).isEqualTo(202);
     for (String method : new String[] {"GET", "HEAD", "PUT", "DELETE"}) {

@@ -80,7 +80,8 @@ class RenameIT {
   @Test
   void aRenameChangesOnlyTheName() throws IOException {
     String bucket = "rename-all";
-    s3.createBucket(to -> to.bucket(bucket).acl("public-read"));
+    s3.createBucket(to -> to.bucket(bucket));
+    swift.post("/" + bucket, "X-Container-Read", ".r:*,.rlistings");
     s3.putObject(
         to ->
             to.bucket(bucket)

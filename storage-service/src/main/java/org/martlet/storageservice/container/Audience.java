@@ -115,6 +115,7 @@ public enum Audience {
   /// The elements of an ACL that give somebody something, decoded.
   static Set<String> grantees(String acl) {
     return Stream.of(acl.split(","))
+        .map(PublicAcl::grantee)
         .map(PercentCoding::decodeLeniently)
         .filter(element -> !WITHOUT_EFFECT.contains(element) && !element.startsWith(".r:-"))
         .collect(Collectors.toSet());

@@ -106,7 +106,7 @@ public final class SourceAttributes {
     if (!readers.isEmpty()) {
       return Optional.of(readers);
     }
-    return Optional.ofNullable(container.readAcl())
+    return Optional.of(PublicAcl.withoutS3Grants(container.readAcl()))
         .filter(PublicAcl::isOpen)
         .map(open -> PublicAcl.NOBODY);
   }

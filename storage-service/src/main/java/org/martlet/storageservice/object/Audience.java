@@ -65,10 +65,9 @@ public final class Audience {
   }
 
   private static List<String> publicPart(ContainerInfo container) {
-    String acl = container.readAcl();
-    return acl == null || container.rules().blocked().ignoreAcls()
+    return container.rules().blocked().ignoreAcls()
         ? List.of()
-        : Stream.of(acl.split(","))
+        : Stream.of(PublicAcl.withoutS3Grants(container.readAcl()).split(","))
             .filter(PublicAcl::isOfPublic)
             .map(PercentCoding::decodeLeniently)
             .filter(element -> !element.equals(PublicAcl.LISTINGS))

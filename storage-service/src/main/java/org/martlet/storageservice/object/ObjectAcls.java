@@ -47,8 +47,8 @@ public final class ObjectAcls {
   }
 
   private boolean isOpen(ObjectPath path) {
-    String acl = access.containerOf(path).readAcl();
-    return acl != null && Arrays.stream(acl.split(",")).anyMatch(PublicAcl::isOfPublic);
+    String acl = PublicAcl.withoutS3Grants(access.containerOf(path).readAcl());
+    return Arrays.stream(acl.split(",")).anyMatch(PublicAcl::isOfPublic);
   }
 
   private boolean areKept(Caller caller, ObjectPath path) throws InterruptedException {

@@ -244,7 +244,9 @@ public final class AccessDecider implements Authorizer {
     if (acl == null) {
       return Rule.NOTHING;
     }
-    ContainerAcl parsed = ContainerAcl.parse(acl);
+    // S3's READ reads no object, and its WRITE lacks the privileges of Swift's writers.
+    boolean countsS3Grants = need == Need.WRITE_ACL || effect.action().on() == Action.On.BUCKET;
+    ContainerAcl parsed = ContainerAcl.parse(countsS3Grants ? acl : PublicAcl.withoutS3Grants(acl));
     String account = effect.path().account();
     if (who.filter(user -> names.mean(parsed::allowsAnyOf, user, account)).isPresent()) {
       return Rule.ACL;

@@ -11,18 +11,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.storageservice.container.PublicAcl;
 
 /// Users who may read or write a container: a comma-separated list of groups, users and, for
 /// reading, hosts in the `Referer` field.
 ///
 /// - Shape: `.r:*`, `.r:host`, `.r:.domain`, each with `-` before it to deny (the last match
 ///   counts); `.rlistings`; `.authenticated` for every user; anything else names a group and may be
-///   percent-encoded.
+///   percent-encoded. [PublicAcl#S3_GRANT] can stand before a name and before `.r:*`.
 public final class ContainerAcl {
   private static final Set<String> REFERRER_WORDS = Set.of(".r", ".ref", ".referer", ".referrer");
   private static final Pattern URL = Pattern.compile("(?:[a-zA-Z][a-zA-Z0-9+.-]*:)?//([^/?#]*)");
   private static final String LISTINGS = ".rlistings";
   private static final String USERS = ".authenticated";
+  private static final String ALL_LIST = PublicAcl.S3_GRANT + PublicAcl.EVERYBODY;
+  private static final Pattern S3_NAME = Pattern.compile("\\.s3:([^.\\s].*|\\.[^:]+)");
   private static final String UNKNOWN_HOST = "unknown";
 
   private final List<String> referrers = new ArrayList<>();
@@ -33,7 +36,8 @@ public final class ContainerAcl {
     this.groups = groups;
   }
 
-  /// Parses a stored ACL; null allows nobody.
+  /// Parses a stored ACL; null allows nobody. S3's grants count like the other elements, so a
+  /// question about more than they give needs [PublicAcl#withoutS3Grants] first.
   public static ContainerAcl parse(@Nullable String acl) {
     List<String> referrers = new ArrayList<>();
     List<String> groups = new ArrayList<>();
@@ -41,8 +45,11 @@ public final class ContainerAcl {
       for (String element : acl.split(",", -1)) {
         if (element.startsWith(".r:")) {
           referrers.add(element.substring(3));
+        } else if (element.equals(ALL_LIST)) {
+          referrers.add("*");
+          groups.add(LISTINGS);
         } else if (!element.isEmpty()) {
-          byte[] group = PercentCoding.decodeBytes(element);
+          byte[] group = PercentCoding.decodeBytes(PublicAcl.grantee(element));
           String text = PercentCoding.utf8(group);
           groups.add(text == null ? new String(group, StandardCharsets.ISO_8859_1) : text);
         }
@@ -64,7 +71,9 @@ public final class ContainerAcl {
         continue;
       }
       String designator = colon < 0 ? "" : element.substring(0, colon).strip();
-      if (!designator.startsWith(".")) {
+      if (!designator.startsWith(".")
+          || S3_NAME.matcher(element).matches()
+          || (element.equals(ALL_LIST) && !forWriting)) {
         cleaned.add(element);
       } else if (REFERRER_WORDS.contains(designator)) {
         if (forWriting) {

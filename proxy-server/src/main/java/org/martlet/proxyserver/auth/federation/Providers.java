@@ -98,6 +98,11 @@ public record Providers(
     return own.map(valid.subject(), role);
   }
 
+  /// Whether rules of a provider say what a role gives.
+  public boolean hasRole(String provider, String role) {
+    return rules.containsKey(provider) && rules.get(provider).hasRole(role);
+  }
+
   public MappingRules rulesFor(Subject subject) {
     return rules.getOrDefault(subject.provider(), new MappingRules(List.of()));
   }

@@ -67,7 +67,7 @@ final class AccessSummary {
     this.decider =
         new AccessDecider(
             users::serves, account -> accountAcl, who -> Attached.NONE, new StandInNames());
-    ContainerAcl read = ContainerAcl.parse(bucket.readAcl());
+    ContainerAcl read = ContainerAcl.parse(PublicAcl.withoutS3Grants(bucket.readAcl()));
     this.referrers =
         Map.of(
             PolicyBound.LEAST,

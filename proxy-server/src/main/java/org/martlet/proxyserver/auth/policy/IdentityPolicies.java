@@ -24,6 +24,7 @@ import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
+import org.martlet.storageservice.policy.IdentityPolicy;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.rights.OwnUsers;
@@ -111,6 +112,15 @@ public final class IdentityPolicies {
         .policies()
         .map(all -> all.of(who, storageAccount(who.tenant())))
         .orElseGet(() -> Attached.unusable("the identity policies of the account cannot be read"));
+  }
+
+  /// The policy that a role of STS names in an account; empty if there is none that can be read.
+  public Optional<IdentityPolicy> ofRole(String account, String role) {
+    String builtIn = NamedPolicy.AT_AMAZON.inverse().getOrDefault(role, role);
+    return cached(account)
+        .policies()
+        .map(found -> found.all().getOrDefault(role, found.all().get(builtIn)))
+        .map(NamedPolicy::document);
   }
 
   String storageAccount(String account) {

@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.auth.policy;
 
+import com.google.common.collect.ImmutableBiMap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
@@ -43,6 +44,10 @@ public record NamedPolicy(
                   "GetBucketLocation",
                   "ListMultipartUploadParts",
                   "PutObject"));
+
+  /// The names that the IAM API gives to built-in policies.
+  public static final ImmutableBiMap<String, String> AT_AMAZON =
+      ImmutableBiMap.of("readwrite", "AmazonS3FullAccess", "readonly", "AmazonS3ReadOnlyAccess");
 
   /// The most of one user or group: every request of a user is judged by all the user's policies.
   public static final int MAX_ATTACHED = 20;

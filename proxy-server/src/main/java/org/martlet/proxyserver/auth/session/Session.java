@@ -8,7 +8,7 @@ import org.martlet.identity.ExternalUser;
 /// What a sealed token holds.
 ///
 /// @param generation that of the subject when it began; see [Revocations]
-/// @param policies each limits it, as JSON
+/// @param policies each limits it: JSON, or [#ROLE] and the name of an identity policy
 /// @param secret of a temporary key; empty in a token of Swift's API
 public record Session(
     Origin origin,
@@ -17,6 +17,9 @@ public record Session(
     Instant expires,
     List<String> policies,
     String secret) {
+  /// Earlier releases take such an entry for a policy that they cannot read, and refuse the token.
+  static final String ROLE = "role/";
+
   public Session {
     policies = List.copyOf(policies);
   }
@@ -38,6 +41,13 @@ public record Session(
     public String subject() {
       return user.name();
     }
+  }
+
+  List<String> roles() {
+    return policies.stream()
+        .filter(entry -> entry.startsWith(ROLE))
+        .map(entry -> entry.substring(ROLE.length()))
+        .toList();
   }
 
   /// Those of an external user.

@@ -70,6 +70,7 @@ public final class SessionTokens {
       return new Opened(
           session,
           session.policies().stream()
+              .filter(entry -> !entry.startsWith(Session.ROLE))
               .<Limit>map(text -> new Limit.Policy(IdentityPolicy.read(text)))
               .toList(),
           Map.of("aws:tokenissuetime", List.of(Long.toString(session.issued().getEpochSecond()))),

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.auth.session;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
 
 import com.google.common.collect.Comparators;
 import com.google.common.hash.Hashing;
@@ -19,9 +20,12 @@ import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.Secrets;
 import org.martlet.proxyserver.auth.session.SessionTokens.Derived;
 import org.martlet.proxyserver.front.ApiException;
+import org.martlet.storageservice.policy.IdentityPolicy;
+import org.martlet.storageservice.policy.Limit;
+import org.martlet.storageservice.policy.Principal;
 
 /// Issues the temporary keys of STS, and knows them. Such a key has the rights that its origin has
-/// now, cut by the session's policies.
+/// now, cut by the session's policies and by what the policies of its roles say now.
 ///
 /// - Errors: an [ApiException] with a text for the user, and those of [Authenticator].
 /// - Threads: any; blocks.
@@ -32,6 +36,7 @@ public final class TemporaryKeys implements Authenticator {
   private final Revocations revocations;
   private final Authenticator lasting;
   private final ExternalKeys external;
+  private final RolePolicies roles;
   private final AccessKeys.Environment around;
 
   /// Knows the keys of external users.
@@ -41,8 +46,19 @@ public final class TemporaryKeys implements Authenticator {
     Optional<Result> key(SessionTokens.Opened opened);
   }
 
+  /// Finds the identity policy that a role names in an account.
+  @FunctionalInterface
+  public interface RolePolicies {
+    Optional<IdentityPolicy> of(String account, String role);
+  }
+
   /// @param policy limits the key; valid JSON for [IdentityPolicy]
-  public record Wanted(Duration life, Optional<String> policy) {}
+  /// @param role names a policy that limits it, too
+  public record Wanted(Duration life, Optional<String> policy, Optional<String> role) {
+    public Wanted(Duration life, Optional<String> policy) {
+      this(life, policy, Optional.empty());
+    }
+  }
 
   /// A new key.
   public record Issued(String id, String secret, String token, Instant expires) {
@@ -59,12 +75,19 @@ public final class TemporaryKeys implements Authenticator {
       Revocations revocations,
       Authenticator lasting,
       ExternalKeys external,
+      RolePolicies roles,
       AccessKeys.Environment around) {
     this.tokens = tokens;
     this.revocations = revocations;
     this.lasting = lasting;
     this.external = external;
+    this.roles = roles;
     this.around = around;
+  }
+
+  /// Whether a role names a policy of an account.
+  public boolean hasRole(String account, String role) {
+    return roles.of(account, role).isPresent();
   }
 
   public Issued forUser(ExternalUser user, Wanted wanted) {
@@ -94,9 +117,14 @@ public final class TemporaryKeys implements Authenticator {
       Function<String, Session.Origin> bySecret, Optional<Session> parent, Wanted wanted) {
     List<String> policies = new ArrayList<>(parent.map(Session::policies).orElse(List.of()));
     wanted.policy().ifPresent(policies::add);
+    wanted
+        .role()
+        .map(Session.ROLE::concat)
+        .filter(not(policies::contains))
+        .ifPresent(policies::add);
     if (policies.size() > MAX_POLICIES) {
       throw ApiException.badRequest(
-          "A chain of temporary keys can have " + MAX_POLICIES + " policies.");
+          "A chain of temporary keys can have " + MAX_POLICIES + " policies and roles.");
     }
     Instant now = around.clock().instant().truncatedTo(ChronoUnit.SECONDS);
     Instant expires =
@@ -121,7 +149,7 @@ public final class TemporaryKeys implements Authenticator {
   @Override
   public Result authenticate(Proof proof) {
     return proof instanceof Proof.TemporaryKey
-        ? open(proof).map(this::judge).orElse(Result.REFUSED)
+        ? open(proof).map(opened -> inRoles(opened.session(), judge(opened))).orElse(Result.REFUSED)
         : Result.NOT_MINE;
   }
 
@@ -129,6 +157,22 @@ public final class TemporaryKeys implements Authenticator {
     return proof instanceof Proof.TemporaryKey key && !key.id().equals(SessionTokens.NO_KEY)
         ? tokens.open(key.token(), key.id())
         : Optional.empty();
+  }
+
+  /// A key ends with the policy of its role.
+  private Result inRoles(Session session, Result result) {
+    if (!(result instanceof Result.KeyPair key) || session.roles().isEmpty()) {
+      return result;
+    }
+    Principal who = key.principal();
+    for (String role : session.roles()) {
+      Optional<IdentityPolicy> policy = roles.of(who.tenant(), role);
+      if (policy.isEmpty()) {
+        return Result.REFUSED;
+      }
+      who = who.limitedTo(new Limit.Policy(policy.get()));
+    }
+    return new Result.KeyPair(who, key.account(), key.secret());
   }
 
   private Result judge(SessionTokens.Opened opened) {

@@ -7,11 +7,10 @@ import org.martlet.storageservice.container.PublicAcl;
 
 /// The rights of others to a bucket or an object, as a container's ACLs: lists with commas.
 ///
-/// @param read who may read and list; empty for nobody
+/// @param read who may list the bucket or read the object; empty for nobody
 /// @param write who may write and delete
 public record Access(String read, String write) {
-  /// Lets everybody read and list.
-  static final String LISTED = PublicAcl.EVERYBODY + "," + PublicAcl.LISTINGS;
+  static final Access NONE = new Access("", "");
 
   /// Reads the result of [#forObject].
   static Access ofObject(String acl) {

@@ -3,8 +3,12 @@ package org.martlet.proxyserver.s3.acl;
 import static org.martlet.proxyserver.s3.xml.XmlShape.leaf;
 import static org.martlet.proxyserver.s3.xml.XmlShape.parent;
 
+import com.google.common.collect.ImmutableListMultimap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.proxyserver.s3.error.ErrorCode;
@@ -39,7 +43,7 @@ final class AclDocument {
   private final Owner owner;
   private final boolean isBucket;
 
-  /// @param isBucket whether it is a bucket's: reading a bucket includes listing its names, and
+  /// @param isBucket whether it is a bucket's: its READ allows only listing, and
   ///     only buckets can be written to
   AclDocument(Owner owner, boolean isBucket) {
     this.owner = owner;
@@ -51,12 +55,12 @@ final class AclDocument {
     XmlWriter out = XmlWriter.answer("AccessControlPolicy").start("Owner");
     person(out, owner.id(), owner.name()).end().start("AccessControlList");
     grant(out, owner.id(), owner.name(), "FULL_CONTROL");
-    for (String grantee : grantees(access.read(), isBucket)) {
+    for (String grantee : grantees(access.read(), isBucket).keySet()) {
       if (withNames || grantee.startsWith(Grants.GROUPS)) {
         grant(out, grantee, grantee, "READ");
       }
     }
-    for (String grantee : grantees(access.write(), false)) {
+    for (String grantee : grantees(access.write(), false).keySet()) {
       if (withNames || grantee.startsWith(Grants.GROUPS)) {
         grant(out, grantee, grantee, "WRITE");
       }
@@ -78,53 +82,61 @@ final class AclDocument {
     return out.element("ID", id).element("DisplayName", name);
   }
 
-  /// URIs of groups, and ids. A rule for everybody with exceptions stays as it is.
-  private static List<String> grantees(String acl, boolean withListings) {
+  /// The elements by the URI or id that shows them. A rule for everybody with exceptions stays as it is.
+  private static ListMultimap<String, String> grantees(String acl, boolean withListings) {
     List<String> rest = new ArrayList<>(List.of(acl.split(",")));
     rest.removeIf(String::isEmpty);
-    List<String> grantees = new ArrayList<>();
+    ListMultimap<String, String> grantees = LinkedListMultimap.create();
     boolean isEverybody =
         rest.contains(PublicAcl.EVERYBODY)
             && (!withListings || rest.contains(PublicAcl.LISTINGS))
             && rest.stream().noneMatch(element -> element.startsWith(".r:-"));
-    if (isEverybody) {
-      rest.removeAll(List.of(PublicAcl.EVERYBODY, PublicAcl.LISTINGS));
-      grantees.add(Grants.ALL_USERS);
-    }
-    if (rest.removeAll(List.of(PublicAcl.USERS))) {
-      grantees.add(Grants.USERS);
-    }
     for (String element : rest) {
-      boolean isPlain = element.chars().allMatch(c -> c >= ' ' && c < 0x7f);
-      grantees.add(isPlain ? element : PercentCoding.encodeLatin1(element, ":%"));
+      String name = PublicAcl.grantee(element);
+      if (element.equals(PublicAcl.S3_GRANT + PublicAcl.EVERYBODY)
+          || (isEverybody && List.of(PublicAcl.EVERYBODY, PublicAcl.LISTINGS).contains(element))) {
+        grantees.put(Grants.ALL_USERS, element);
+      } else if (name.equals(PublicAcl.USERS)) {
+        grantees.put(Grants.USERS, element);
+      } else {
+        boolean isPlain = name.chars().allMatch(c -> c >= ' ' && c < 0x7f);
+        grantees.put(isPlain ? name : PercentCoding.encodeLatin1(name, ":%"), element);
+      }
     }
     return grantees;
   }
 
-  Access read(byte[] document) {
+  /// @param stored the bucket's ACL. A grant that shows a part of it keeps that part as it is, so
+  ///     that a client which adds one grantee takes nothing from those of Swift's ACLs
+  Access read(byte[] document, Access stored) {
     XmlElement policy = new XmlReader().read(document, SHAPE);
     policy.child("Owner").flatMap(said -> said.textOf("ID")).ifPresent(this::checkOwner);
     List<XmlElement> grants =
         policy.child("AccessControlList").orElseThrow(AclDocument::malformed).all("Grant");
     Grants sum = new Grants(owner, isBucket);
+    Map<String, ListMultimap<String, String>> shown =
+        Map.of("READ", grantees(stored.read(), isBucket), "WRITE", grantees(stored.write(), false));
     for (XmlElement grant : grants) {
       String permission = grant.textOf("Permission").orElse("");
       XmlElement grantee = grant.child("Grantee").orElseThrow(AclDocument::malformed);
       if (!PERMISSIONS.contains(permission)) {
         throw malformed();
       }
-      add(sum, permission, grantee);
+      add(sum, permission, grantee, shown.getOrDefault(permission, ImmutableListMultimap.of()));
     }
     return sum.sum();
   }
 
-  private static void add(Grants sum, String permission, XmlElement grantee) {
+  private static void add(
+      Grants sum, String permission, XmlElement grantee, ListMultimap<String, String> shown) {
     String group = grantee.textOf("URI").orElse("");
     String id = grantee.textOf("ID").orElse("");
     if (group.isEmpty() == id.isEmpty()) {
       throw grantee.child("EmailAddress").isPresent() ? Grants.refusedAddress() : malformed();
     }
-    if (group.isEmpty()) {
+    if (shown.containsKey(group + id)) {
+      sum.keep(permission, shown.get(group + id));
+    } else if (group.isEmpty()) {
       sum.addPerson(permission, id);
     } else {
       sum.addGroup(permission, group);

@@ -1,10 +1,10 @@
 package org.martlet.proxyserver.s3.acl;
 
+import com.google.common.base.Strings;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -39,13 +39,13 @@ public final class Acls {
   /// @param showsUsers whether to show the users that it names, and not only what is public
   public Response ofBucket(Caller caller, ObjectPath bucket, Owner owner, boolean showsUsers)
       throws InterruptedException {
-    ContainerInfo info = containers.fresh(caller, bucket);
-    Access access = new Access(text(info.readAcl()), text(info.writeAcl()));
+    Access access = stored(containers.fresh(caller, bucket));
     return new AclDocument(owner, true).write(access, showsUsers).response();
   }
 
-  private static String text(@Nullable String acl) {
-    return acl == null ? "" : acl;
+  private static Access stored(ContainerInfo bucket) {
+    return new Access(
+        Strings.nullToEmpty(bucket.readAcl()), Strings.nullToEmpty(bucket.writeAcl()));
   }
 
   /// PutBucketAcl.
@@ -54,9 +54,10 @@ public final class Acls {
   public Response setOfBucket(
       Caller caller, ObjectPath bucket, Owner owner, Headers request, Supplier<byte[]> document)
       throws InterruptedException {
+    Access before = stored(containers.known(bucket));
     Access access =
         AclFields.ofBucket(request, owner)
-            .orElseGet(() -> new AclDocument(owner, true).read(document.get()));
+            .orElseGet(() -> new AclDocument(owner, true).read(document.get(), before));
     for (Effect effect : Effect.ofAcls(bucket, access.read(), access.write())) {
       caller.must(effect, containers.known(bucket));
     }
@@ -65,7 +66,7 @@ public final class Acls {
     return Response.empty(200);
   }
 
-  /// GetObjectAcl. An object without an ACL is as open to everybody as its bucket.
+  /// GetObjectAcl. An object without an ACL is as open to everybody as Swift's ACL makes it.
   ///
   /// @param version empty for the current one
   /// @param showsUsers as above
@@ -93,7 +94,7 @@ public final class Acls {
 
   private String ofPublic(ObjectPath object) {
     ObjectPath bucket = ObjectPath.container(object.account(), String.valueOf(object.container()));
-    return Arrays.stream(text(containers.info(bucket).readAcl()).split(","))
+    return Arrays.stream(PublicAcl.withoutS3Grants(containers.info(bucket).readAcl()).split(","))
         .filter(PublicAcl::isOfPublic)
         .filter(element -> !element.equals(PublicAcl.LISTINGS))
         .collect(Collectors.joining(","));
@@ -115,7 +116,8 @@ public final class Acls {
     mustBeAllowed(object);
     String acl =
         AclFields.ofObject(request, owner)
-            .orElseGet(() -> new AclDocument(owner, false).read(document.get()).forObject());
+            .orElseGet(
+                () -> new AclDocument(owner, false).read(document.get(), Access.NONE).forObject());
     objects.mustBeSettable(caller, object, version, Optional.of(acl));
     open(caller, object, acl);
     return Response.empty(200, versionOf(objects.replace(caller, object, version, acl)));

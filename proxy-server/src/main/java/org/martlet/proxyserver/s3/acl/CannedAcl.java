@@ -18,17 +18,18 @@ final class CannedAcl {
 
   /// Empty if the request says nothing.
   ///
-  /// @param isBucket whether it is for a bucket: reading a bucket includes listing its names
+  /// @param isBucket whether it is for a bucket: its READ allows only listing
   static Optional<Access> in(Headers request, boolean isBucket) {
-    String everybody = isBucket ? Access.LISTED : PublicAcl.EVERYBODY;
+    String kind = isBucket ? PublicAcl.S3_GRANT : "";
+    String everybody = kind + PublicAcl.EVERYBODY;
     return word(request)
         .map(
             word ->
                 switch (word) {
                   case "public-read" -> new Access(everybody, "");
                   case "public-read-write" -> new Access(everybody, PublicAcl.EVERYBODY);
-                  case "authenticated-read" -> new Access(PublicAcl.USERS, "");
-                  default -> new Access("", "");
+                  case "authenticated-read" -> new Access(kind + PublicAcl.USERS, "");
+                  default -> Access.NONE;
                 });
   }
 

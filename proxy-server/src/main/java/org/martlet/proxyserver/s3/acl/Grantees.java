@@ -22,6 +22,7 @@ public final class Grantees {
     Stream.of(access.read(), access.write())
         .flatMap(acl -> Stream.of(acl.split(",")))
         .filter(element -> !element.isEmpty() && !PublicAcl.isOfPublic(element))
+        .map(PublicAcl::grantee)
         .map(PercentCoding::decodeLeniently)
         .distinct()
         .filter(exists.negate())

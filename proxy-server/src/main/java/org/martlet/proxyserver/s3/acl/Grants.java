@@ -23,24 +23,32 @@ final class Grants {
 
   private final Owner owner;
   private final boolean isBucket;
+  private final String prefix;
   private final List<String> read = new ArrayList<>();
   private final List<String> write = new ArrayList<>();
   private int count;
 
-  /// @param isBucket whether the grants are a bucket's: reading a bucket includes listing its
-  ///     names, and only buckets can be written to
+  /// @param isBucket whether the grants are a bucket's: its READ allows only listing,
+  ///     and only buckets can be written to
   Grants(Owner owner, boolean isBucket) {
     this.owner = owner;
     this.isBucket = isBucket;
+    this.prefix = isBucket ? PublicAcl.S3_GRANT : "";
   }
 
   /// @param permission `READ`, `WRITE`, `READ_ACP`, `WRITE_ACP` or `FULL_CONTROL`
-  /// @param id as in Swift's ACLs: `account:user`, `account`, or a rule for referrers
+  /// @param id as in Swift's ACLs: `account:user`, `account`, or for an object a rule for referrers
   void addPerson(String permission, String id) {
     countOne();
     if (!id.equals(owner.id())) {
-      receivers(permission).add(named(id, permission.equals("WRITE")));
+      receivers(permission).add(prefix + named(id));
     }
+  }
+
+  /// Adds a grant that the ACL has already, in the form in which it is stored.
+  void keep(String permission, List<String> elements) {
+    countOne();
+    receivers(permission).addAll(elements);
   }
 
   /// @param permission as above
@@ -51,13 +59,8 @@ final class Grants {
     boolean allWrite = uri.equals(ALL_USERS) && permission.equals("WRITE");
     List<String> receivers = allWrite ? write : receivers(permission);
     switch (uri) {
-      case USERS -> receivers.add(PublicAcl.USERS);
-      case ALL_USERS -> {
-        receivers.add(PublicAcl.EVERYBODY);
-        if (isBucket && permission.equals("READ")) {
-          receivers.add(PublicAcl.LISTINGS);
-        }
-      }
+      case USERS -> receivers.add(prefix + PublicAcl.USERS);
+      case ALL_USERS -> receivers.add((allWrite ? "" : prefix) + PublicAcl.EVERYBODY);
       default ->
           throw new S3Exception(ErrorCode.NOT_IMPLEMENTED, "There is no group " + uri + " here.");
     }
@@ -92,17 +95,20 @@ final class Grants {
   }
 
   /// Checks that an id is a single element: one with a comma would be several.
-  private static String named(String id, boolean forWriting) {
+  private String named(String id) {
     boolean isPlain = id.chars().allMatch(c -> c >= ' ' && c < 0x7f);
     String element = isPlain ? id : PercentCoding.encode(id);
     try {
-      if (!element.contains(",") && ContainerAcl.clean(element, forWriting).equals(element)) {
+      if (!element.contains(",")
+          && !element.startsWith(PublicAcl.S3_GRANT)
+          && !(isBucket && element.startsWith(".") && PublicAcl.isOfPublic(element))
+          && ContainerAcl.clean(element, false).equals(element)) {
         return element;
       }
     } catch (IllegalArgumentException e) {
       // The exception below reports it.
     }
-    throw invalidId("Invalid id", id);
+    throw invalidId("Invalid id: name one account, user or group.", id);
   }
 
   static S3Exception invalidId(String message, String id) {

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.s3.iam;
 
-import com.google.common.collect.ImmutableBiMap;
+import static org.martlet.proxyserver.auth.policy.NamedPolicy.AT_AMAZON;
+
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,8 +17,6 @@ import org.martlet.storageservice.policy.AccountNumber;
 record Arns(String account) {
   private static final String BEGIN = "arn:aws:iam::";
   private static final String MANAGED = BEGIN + "aws:policy/";
-  private static final ImmutableBiMap<String, String> AT_AMAZON =
-      ImmutableBiMap.of("readwrite", "AmazonS3FullAccess", "readonly", "AmazonS3ReadOnlyAccess");
   private static final Pattern POLICY =
       Pattern.compile(BEGIN + "[^:/]{1,256}:policy(?:/[!-~]{1,510})?/([^/]{1,128})");
 

@@ -1,6 +1,7 @@
 package org.martlet.proxyserver.s3.sts;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.martlet.common.http.QueryString;
@@ -30,6 +31,10 @@ import org.martlet.storageservice.rights.Authorizer;
 /// - Source: Amazon's "AWS Security Token Service API Reference"; MinIO's pages on STS.
 /// - Threads: any; blocks.
 public final class StsApi implements QueryService {
+  /// SDKs demand a role. These promise no limit; the last two are MinIO's.
+  private static final Set<String> PLACEHOLDER_ROLES =
+      Set.of("", "any", "dummy", "dummy-internal", "arn:xxx:xxx:xxx:xxxx");
+
   private final TemporaryKeys keys;
   private final Federation federation;
   private final PasswordGuesses guesses;
@@ -79,21 +84,24 @@ public final class StsApi implements QueryService {
             .element("Account", who.tenant());
       }
       case ASSUME_ROLE, GET_SESSION_TOKEN ->
-          show(result, forSigner(request, signer.get(), wanted), request);
+          show(result, forSigner(request, signer.get(), call.role(), wanted), request);
       case WITH_WEB_IDENTITY -> {
         ExternalUser user = byWebIdentity(providers, call, request.audit());
-        show(result, forUser(request, user, wanted), request);
+        show(result, forUser(request, user, call.role(), wanted), request);
         result
             .element("SubjectFromWebIdentityToken", user.subject())
             .element("Provider", user.provider());
       }
       case WITH_LDAP_IDENTITY ->
-          show(result, forUser(request, byPassword(providers, call, request), wanted), request);
+          show(
+              result,
+              forUser(request, byPassword(providers, call, request), call.role(), wanted),
+              request);
     }
   }
 
   private TemporaryKeys.Issued forSigner(
-      RequestContext request, Credential signer, TemporaryKeys.Wanted wanted) {
+      RequestContext request, Credential signer, String role, TemporaryKeys.Wanted wanted) {
     if (ReplicationKey.originOf(signer.accessKeyId()).isPresent()) {
       throw QueryException.denied("A key for replication gets no temporary keys.");
     }
@@ -102,15 +110,29 @@ public final class StsApi implements QueryService {
     return keys.forSigner(
         Authenticator.Proof.ofKey(signer.accessKeyId(), token),
         new Authenticator.Result.KeyPair(signer.principal(), signer.account(), signer.secret()),
-        wanted);
+        inRole(signer.principal(), role, wanted));
+  }
+
+  /// Refuses a role that means nothing here, since its name may promise any limit.
+  private TemporaryKeys.Wanted inRole(Principal who, String role, TemporaryKeys.Wanted wanted) {
+    if (keys.hasRole(who.tenant(), role)) {
+      return new TemporaryKeys.Wanted(wanted.life(), wanted.policy(), Optional.of(role));
+    }
+    if (!PLACEHOLDER_ROLES.contains(role)) {
+      throw QueryException.denied(
+          "RoleArn names no policy of the account %1$s. Create a policy with the role's name, or ask for all your rights with arn:aws:iam::%1$s:role/any."
+              .formatted(who.tenant()));
+    }
+    return wanted;
   }
 
   private TemporaryKeys.Issued forUser(
-      RequestContext request, ExternalUser user, TemporaryKeys.Wanted wanted) {
+      RequestContext request, ExternalUser user, String role, TemporaryKeys.Wanted wanted) {
     Principal who = federation.admit(user);
     Providers.checkComplete(user, () -> authorizer.attached(who));
     request.authenticated(who, authorizer);
-    return keys.forUser(user, wanted);
+    boolean isOfRules = federation.providers().hasRole(user.provider(), role);
+    return keys.forUser(user, isOfRules ? wanted : inRole(who, role, wanted));
   }
 
   private static ExternalUser byWebIdentity(Providers providers, StsCall call, RequestAudit audit) {

@@ -48,10 +48,10 @@ final class StsCall {
     return parameters.optional(name).map(String::strip).filter(value -> !value.isEmpty());
   }
 
-  /// The name at the end of `RoleArn`.
+  /// The name after the path in `RoleArn`, or else all of it; empty only without an ARN.
   String role() {
     String arn = parameters.optional("RoleArn").orElse("");
-    return arn.substring(arn.lastIndexOf('/') + 1);
+    return arn.endsWith("/") ? arn : arn.substring(arn.lastIndexOf('/') + 1);
   }
 
   TemporaryKeys.Wanted wanted(Duration longest) {

@@ -110,6 +110,7 @@ final class IdentityRig {
             new Revocations(CACHING, place, around),
             lasting,
             opened -> Optional.empty(),
+            (account, role) -> Optional.empty(),
             around);
     final Authenticator providers = Authenticator.firstOf(List.of(temporary, lasting));
     final Authorizer authorizer =

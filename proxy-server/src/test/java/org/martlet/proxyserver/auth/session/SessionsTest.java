@@ -56,7 +56,13 @@ class SessionsTest {
       new Federation(config(CONFIG), local.auth, tokens, revocations, clock);
   private Result root = pair("test:tester", "secret");
   private final TemporaryKeys keys =
-      new TemporaryKeys(tokens, revocations, proof -> root, federation, around);
+      new TemporaryKeys(
+          tokens,
+          revocations,
+          proof -> root,
+          federation,
+          (account, role) -> Optional.empty(),
+          around);
 
   private static ExternalUser user(String account, String subject) {
     return new ExternalUser(

@@ -25,11 +25,14 @@ class AclDocumentTest {
       List.of(
           ".r:*",
           ".rlistings",
+          ".s3:.r:*",
           ".authenticated",
           ".r:.example.com",
           ".r:-bad.example.com",
           "test:reader",
           "other",
+          ".s3:other",
+          ".s3:.authenticated",
           "a b",
           "M%C3%BCller:x",
           "<&\">");
@@ -48,7 +51,8 @@ class AclDocumentTest {
   }
 
   private static Access read(String grantee, String permission) {
-    return new AclDocument(OWNER, true).read(bytes(GRANT.formatted(grantee, permission)));
+    return new AclDocument(OWNER, true)
+        .read(bytes(GRANT.formatted(grantee, permission)), Access.NONE);
   }
 
   /// Whatever Swift's API has set.
@@ -59,14 +63,14 @@ class AclDocumentTest {
     for (int i = 0; i < 500; i++) {
       List<String> read = new ArrayList<>(ELEMENTS);
       read.removeIf(element -> random.nextInt(3) > 0);
-      List<String> write = new ArrayList<>(ELEMENTS.subList(5, ELEMENTS.size()));
+      List<String> write = new ArrayList<>(ELEMENTS.subList(6, ELEMENTS.size()));
       write.removeIf(element -> random.nextInt(3) > 0);
       if (random.nextInt(4) == 0) {
         write.add(".r:*");
       }
       Access access = new Access(String.join(",", read), String.join(",", write));
       AclDocument document = new AclDocument(OWNER, true);
-      Access again = document.read(document.write(access, true).bytes());
+      Access again = document.read(document.write(access, true).bytes(), access);
       assertThat(elements(again.read())).isEqualTo(elements(access.read()));
       assertThat(elements(again.write())).isEqualTo(elements(access.write()));
       ContainerAcl before = ContainerAcl.parse(access.read());
@@ -91,7 +95,7 @@ class AclDocumentTest {
         bad[random.nextInt(bad.length)] = (byte) random.nextInt(32, 128);
       }
       try {
-        document.read(bad);
+        document.read(bad, access);
       } catch (S3Exception refusal) {
         assertThat(refusal.code().status()).isBetween(400, 501);
       }
@@ -131,7 +135,7 @@ class AclDocumentTest {
             "AllUsers</URI></Grantee><Permission>READ<",
             "AllUsers</URI></Grantee><Permission>WRITE<")
         .doesNotContain(".w:");
-    assertThat(document.read(shown).forObject()).isEqualTo(stored);
+    assertThat(document.read(shown, Access.NONE).forObject()).isEqualTo(stored);
     assertThat(ContainerAcl.parse(stored).allowsReferrer(null)).isTrue();
     assertThat(ContainerAcl.parse(new Access("", ".r:*").forObject()).allowsReferrer(null))
         .isFalse();
@@ -143,7 +147,8 @@ class AclDocumentTest {
     String other = "<AccessControlPolicy><Owner><ID>x</ID></Owner></AccessControlPolicy>";
     assertThat(
             catchThrowableOfType(
-                    S3Exception.class, () -> new AclDocument(OWNER, true).read(bytes(other)))
+                    S3Exception.class,
+                    () -> new AclDocument(OWNER, true).read(bytes(other), Access.NONE))
                 .code()
                 .status())
         .isEqualTo(403);

@@ -36,15 +36,15 @@ class AclFieldsTest {
       })
   void granteesAreReadWithQuotesAndWithout(String value) {
     assertThat(ofBucket("X-Amz-Grant-Read", value))
-        .contains(new Access(".authenticated,test:reader,other", ""));
+        .contains(new Access(".s3:.authenticated,.s3:test:reader,.s3:other", ""));
     assertThat(ofObject("x-amz-grant-read", value)).contains(".authenticated,test:reader,other");
   }
 
   @Test
-  void whoReadsABucketSeesItsNames() {
+  void whoReadsABucketSeesOnlyItsNames() {
     String all = "uri=" + GROUPS + "AllUsers";
     assertThat(ofBucket("x-amz-grant-read", all, "x-amz-grant-write", all))
-        .contains(new Access(".r:*,.rlistings", ".r:*"));
+        .contains(new Access(".s3:.r:*", ".r:*"));
     assertThat(ofObject("x-amz-grant-read", all)).contains(".r:*");
   }
 
