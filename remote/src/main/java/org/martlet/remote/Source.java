@@ -85,6 +85,12 @@ public interface Source {
   /// The ACL; empty where objects have none. It costs a request only where they can have one.
   Optional<SourceAcl> acl(SourceVersion version) throws SourceFault;
 
+  /// Tries whether a request without credentials may read an object, or list the bucket if the name
+  /// is empty. No setting tells that: a block on the account or a proxy can overrule them all.
+  ///
+  /// @param headers of that request
+  boolean allowsAnonymous(ObjectRef object, Headers headers) throws SourceFault;
+
   /// Returns if the remote's key may read the locks in this version's bucket. S3 hides them from
   /// other keys without an error. It asks only once in a while.
   void mustShowLocks(SourceVersion version) throws SourceFault;

@@ -298,6 +298,11 @@ public final class MemorySource implements Source {
   }
 
   @Override
+  public boolean allowsAnonymous(ObjectRef object, Headers headers) {
+    return true;
+  }
+
+  @Override
   public void mustShowLocks(SourceVersion version) {}
 
   @Override

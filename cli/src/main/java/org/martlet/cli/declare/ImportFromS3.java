@@ -77,7 +77,7 @@ final class ImportFromS3 {
           "its versioning or Object Lock cannot be read. Allow the remote's key s3:GetBucketVersioning and s3:GetBucketObjectLockConfiguration, or prepare the bucket here and say --adopt-buckets");
       return false;
     }
-    List<Setting.Whole> settings = settings(documents);
+    List<Setting.Whole> settings = settings(documents, there);
     if (!(here.exists() ? here.admits(there.here(), settings) : create(target, name))) {
       return false;
     }
@@ -100,7 +100,7 @@ final class ImportFromS3 {
   }
 
   /// The policy is last, because it may deny the rest.
-  private List<Setting.Whole> settings(BucketDocuments documents) {
+  private List<Setting.Whole> settings(BucketDocuments documents, RemoteSettings there) {
     List<Setting.Whole> all = new ArrayList<>(buckets.settings(documents.export(quotas)));
     ImportedBuckets.document("website", "website", documents.website(), ImportFromS3::pages)
         .ifPresent(all::add);
@@ -110,7 +110,7 @@ final class ImportFromS3 {
             documents.ownership(),
             found -> Xml.texts(found, "ObjectOwnership"))
         .ifPresent(all::add);
-    BucketDocuments.Grants grants = documents.grants();
+    BucketDocuments.Grants grants = documents.grants(there.anonymous());
     if (!grants.block().isEmpty()) {
       all.add(
           new Setting.InDocument(

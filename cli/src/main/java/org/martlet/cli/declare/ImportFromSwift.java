@@ -2,6 +2,7 @@ package org.martlet.cli.declare;
 
 import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.martlet.cli.user.UserApi;
 import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.PercentCoding;
+import org.martlet.proxyserver.remote.SourceRequests.RemoteSettings;
 import tools.jackson.databind.JsonNode;
 
 /// Plans one account of Swift with its containers.
@@ -53,7 +55,7 @@ final class ImportFromSwift {
           name,
           there.here(),
           here -> {
-            Wanted wanted = wanted(name, here, there.settings());
+            Wanted wanted = wanted(name, here, inForce(there, here));
             return (here.exists()
                     ? here.admits(there.here(), wanted.settings)
                     : create(wanted, there.settings()))
@@ -67,6 +69,23 @@ final class ImportFromSwift {
       planSettings(container, admitted);
     }
     return List.copyOf(admitted);
+  }
+
+  /// The container's headers, without the public part of an ACL that strangers cannot use. Single
+  /// objects may be private, and then get an ACL of their own.
+  private Map<String, String> inForce(RemoteSettings there, Destination here) {
+    Map<String, Boolean> objects = new HashMap<>(there.anonymous());
+    boolean refusesListing = Boolean.FALSE.equals(objects.remove(""));
+    Map<String, String> headers = new HashMap<>(there.settings());
+    if (refusesListing || (!objects.isEmpty() && !objects.containsValue(true))) {
+      run.warn(
+          here.target().subject(),
+          "what its ACL allows everybody is left out, because the source refuses requests without a token");
+      headers.computeIfPresent(
+          SwiftSettings.READ,
+          (name, acl) -> acl.replaceAll("(^|,)(\\.s3:)?\\.r(:|listings)[^,]*", ""));
+    }
+    return headers;
   }
 
   private Wanted wanted(String name, Destination here, Map<String, String> headers) {

@@ -1,5 +1,8 @@
 package org.martlet.cli.minio;
 
+import static org.martlet.remote.SourceAcl.EVERYBODY;
+
+import com.google.common.collect.Maps;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,11 +12,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.settings.AccessSettings;
 import org.martlet.remote.BucketSetting;
 import org.martlet.remote.RemoteKind;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.PublicAcl;
+import org.martlet.storageservice.policy.Action;
+import org.martlet.storageservice.policy.BucketPolicy;
+import org.martlet.storageservice.policy.PolicyReader;
+import org.martlet.storageservice.policy.PolicyRequest;
 import tools.jackson.databind.JsonNode;
 
 /// The settings of a bucket as a store's S3 API shows them. Those that MinIO's archives have, too,
@@ -21,8 +29,6 @@ import tools.jackson.databind.JsonNode;
 ///
 /// - Threads: one.
 public final class BucketDocuments {
-  private static final String EVERYBODY = "http://acs.amazonaws.com/groups/global/AllUsers";
-
   private final String name;
   private final RemoteKind kind;
   private final Consumer<String> notes;
@@ -184,12 +190,20 @@ public final class BucketDocuments {
 
   /// If a restriction is unknown or lost, all public access is blocked, since objects bring their
   /// ACLs.
-  public Grants grants() {
+  ///
+  /// @param anonymous whether a request without a key could read these objects at the source; the
+  ///     empty name stands for the listing
+  public Grants grants(Map<String, Boolean> anonymous) {
     JsonNode given =
         archive(Map.of(BucketExport.POLICY, policy.orElse("{}"))).json(name, BucketExport.POLICY);
     Consumer<String> ofPolicy = note -> notes.accept("policy: " + note);
     if (kind == RemoteKind.MINIO) {
-      return new Grants("", "", Policies.bucket(name, given, ofPolicy).orElse(""));
+      return new Grants(
+          "",
+          "",
+          Policies.bucket(name, given, ofPolicy)
+              .filter(text -> isInForce(text, anonymous))
+              .orElse(""));
     }
     ForeignPolicy foreign = new ForeignPolicy(name, given, ofPolicy);
     boolean isInDoubt =
@@ -200,18 +214,25 @@ public final class BucketDocuments {
       notes.accept(
           "all public access is blocked here, because a restriction of the source may be missing");
     }
+    // The cluster's address may be one that the policy lets in, whatever the ACLs are worth.
+    boolean doubtsAcls = kind == RemoteKind.S3 && foreign.allowsByAddress();
+    if (doubtsAcls) {
+      notes.accept("public ACLs are blocked here, because the policy keeps them from being tried");
+    }
     List<String> blocked =
         AccessSettings.BLOCKED.stream()
             .filter(
                 flag ->
                     isInDoubt
+                        || (doubtsAcls && flag.endsWith("Acls"))
                         || text(BucketSetting.PUBLIC_ACCESS_BLOCK, flag).equalsIgnoreCase("true"))
             .toList();
     boolean blocksPolicy =
         blocked.contains("BlockPublicPolicy") || blocked.contains("RestrictPublicBuckets");
-    boolean isReadable = keepsPublicRead(blocked.isEmpty() && ownership().isEmpty());
-    // Elsewhere, a bucket's READ opens only its listing.
-    boolean opensObjects = isReadable && kind == RemoteKind.MARTLET;
+    boolean isListed =
+        keepsPublicRead(
+            blocked.isEmpty() && ownership().isEmpty() && anonymous.getOrDefault("", false));
+    String kept = blocksPolicy ? foreign.closed() : foreign.open();
     return new Grants(
         blocked.isEmpty()
             ? ""
@@ -219,8 +240,42 @@ public final class BucketDocuments {
                     root(BucketSetting.PUBLIC_ACCESS_BLOCK),
                     blocked.stream().map(flag -> Element.leaf(flag, "true")).toList())
                 .document(),
-        opensObjects ? PublicAcl.EVERYBODY + "," + PublicAcl.LISTINGS : "",
-        blocksPolicy ? foreign.closed() : foreign.open(isReadable && !opensObjects));
+        isListed ? PublicAcl.S3_GRANT + PublicAcl.EVERYBODY : "",
+        kept.isEmpty() || isInForce(kept, anonymous) ? kept : foreign.onlyDenials());
+  }
+
+  /// Whether the source has served the requests without a key that a policy allows. If it allows
+  /// none of them, only a store without a block on the account is taken at its word.
+  private boolean isInForce(String text, Map<String, Boolean> anonymous) {
+    BucketPolicy read = PolicyReader.read(text, ObjectPath.container("-", name));
+    Map<String, Boolean> tried = Maps.filterKeys(anonymous, object -> allowsStranger(read, object));
+    // The ACL may be what has allowed the listing.
+    boolean isShown =
+        tried.keySet().stream().anyMatch(object -> !object.isEmpty() || !mayListByAcl());
+    boolean hidesNothing = kind == RemoteKind.MINIO || kind == RemoteKind.MARTLET;
+    if (!tried.containsValue(false) && (isShown || hidesNothing || !read.isPublic())) {
+      return true;
+    }
+    notes.accept(
+        "policy: what it allows everybody is left out, because requests without a key do not show that it is in force at the source: set it yourself if the bucket should be public");
+    return false;
+  }
+
+  private boolean allowsStranger(BucketPolicy read, String object) {
+    Action action = object.isEmpty() ? Action.LIST_BUCKET : Action.GET_OBJECT;
+    ObjectPath path =
+        object.isEmpty() ? ObjectPath.container("-", name) : ObjectPath.object("-", name, object);
+    PolicyRequest.Facts facts = key -> key.equals("aws:securetransport") ? "true" : null;
+    return read.judge(new PolicyRequest(action, path, Optional.empty(), false, facts))
+        .filter(ruling -> !ruling.denies())
+        .isPresent();
+  }
+
+  private boolean mayListByAcl() {
+    return unknown.contains(BucketSetting.ACL)
+        || document(BucketSetting.ACL)
+            .filter(acl -> acl.document().contains(EVERYBODY))
+            .isPresent();
   }
 
   /// Gives a note for every other grant of the ACL.

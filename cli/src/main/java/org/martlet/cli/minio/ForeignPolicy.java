@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.martlet.common.json.Json;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.policy.BucketPolicy;
 import org.martlet.storageservice.policy.BucketRules;
@@ -19,6 +18,8 @@ import tools.jackson.databind.JsonNode;
 final class ForeignPolicy {
   private static final Pattern IDENTITY =
       Pattern.compile("(?i)aws:(principal(?!type)|user(name|id)|groups)|(jwt|ldap):");
+
+  private static final Pattern ADDRESS = Pattern.compile("(?i)aws:(Vpc)?Source(Ip|Vpc)");
 
   private final String bucket;
   private final JsonNode document;
@@ -69,6 +70,11 @@ final class ForeignPolicy {
     return losesDenial;
   }
 
+  /// Whether it allows something to everybody who is in a certain network.
+  boolean allowsByAddress() {
+    return ADDRESS.matcher(grants.toString()).find();
+  }
+
   /// The document without any `Allow`; empty if nothing is left.
   String closed() {
     if (!grants.isEmpty()) {
@@ -77,25 +83,14 @@ final class ForeignPolicy {
     return onlyDenials();
   }
 
-  private String onlyDenials() {
+  String onlyDenials() {
     return denials.isEmpty() ? "" : checked(Policies.with(document, denials));
   }
 
   /// The document with what it allows everybody; empty if nothing is left.
-  ///
-  /// @param isListed whether to add that everybody may list the bucket
-  String open(boolean isListed) {
+  String open() {
     List<JsonNode> all = new ArrayList<>(denials);
     all.addAll(grants);
-    if (isListed) {
-      all.add(
-          Json.MAPPER
-              .createObjectNode()
-              .put("Effect", "Allow")
-              .put("Principal", "*")
-              .put("Action", "s3:ListBucket")
-              .put("Resource", "arn:aws:s3:::" + bucket));
-    }
     return all.isEmpty()
         ? ""
         : Policies.narrowed(Policies.with(document, all), this::checked, notes)

@@ -137,7 +137,7 @@ class SourceSettingsFuzzTest {
                 assertThat(Xml.lines(document, document.replaceFirst("(?s).*</(\\w+)>\\s*", "$1")))
                     .as(document)
                     .isNotEmpty());
-    String policy = documents.grants().policy();
+    String policy = documents.grants(Map.of("", true, "o", true)).policy();
     if (!policy.isEmpty()) {
       BucketSettings.storable(policy, "pics");
     }

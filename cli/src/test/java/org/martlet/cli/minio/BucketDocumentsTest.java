@@ -22,6 +22,7 @@ class BucketDocumentsTest {
           + "<Permission>READ</Permission></Grant></AccessControlList></AccessControlPolicy>";
   private static final String PUBLIC = "'Effect':'Allow','Principal':'*'";
   private static final String DENY = "'Effect':'Deny','Principal':'*','Condition':";
+  private static final Map<String, Boolean> SERVED = Map.of("", true, "o", true);
 
   private final List<String> notes = new ArrayList<>();
 
@@ -43,11 +44,44 @@ class BucketDocumentsTest {
 
   @Test
   void aPublicAclOpensOnlyTheListing() {
-    var grants = read(Map.of("acl", ACL)).grants();
+    var grants = read(Map.of("acl", ACL)).grants(SERVED);
 
-    assertThat(grants.readers()).isEmpty();
-    assertThat(grants.policy()).contains("s3:ListBucket").doesNotContain("GetObject");
+    assertThat(grants.readers()).isEqualTo(".s3:.r:*");
+    assertThat(grants.policy()).isEmpty();
     assertThat(notes).containsExactly("acl: WRITE for friend is left out");
+  }
+
+  @Test
+  void aPublicPolicyNeedsAnObjectThatWasServedAndNoneThatWasRefused() {
+    String denial = DENY + "{'Bool':{'aws:SecureTransport':'false'}}";
+    BucketDocuments documents = read(Map.of("policy", policy(denial, PUBLIC), "acl", ACL));
+
+    assertThat(documents.grants(SERVED).policy()).isEqualTo(policy(denial, PUBLIC));
+    assertThat(documents.grants(Map.of("", true)).policy()).isEqualTo(policy(denial));
+    assertThat(documents.grants(Map.of("a", true, "b", false)).policy()).isEqualTo(policy(denial));
+    assertThat(documents.grants(Map.of("", false)).readers()).isEmpty();
+  }
+
+  @Test
+  void aPolicyOfMinioIsLeftOutIfAStrangerIsRefused() {
+    var documents =
+        new BucketDocuments(
+            "pics", RemoteKind.MINIO, Map.of("policy", policy(PUBLIC)), Map.of(), notes::add);
+
+    assertThat(documents.grants(Map.of("", false, "o", true)).policy()).contains("GetObject");
+    assertThat(documents.grants(Map.of("", false)).policy()).contains("GetObject");
+    assertThat(documents.grants(Map.of("o", false)).policy()).isEmpty();
+  }
+
+  @Test
+  void aRequestFromANetworkThatThePolicyNamesProvesNoAcl() {
+    String office = PUBLIC + ",'Condition':{'IpAddress':{'aws:SourceIp':'192.0.2.0/24'}}";
+
+    var grants = read(Map.of("policy", policy(office), "acl", ACL)).grants(SERVED);
+
+    assertThat(grants.policy()).isEqualTo(policy(office));
+    assertThat(grants.readers()).isEmpty();
+    assertThat(grants.block()).contains("IgnorePublicAcls").doesNotContain("Restrict");
   }
 
   @Test
@@ -55,7 +89,7 @@ class BucketDocumentsTest {
     String block =
         "<BlockPublicAccessBlockConfiguration><BlockPublicAcls>false</BlockPublicAcls></BlockPublicAccessBlockConfiguration>";
 
-    assertThat(read(Map.of("publicAccessBlock", block)).grants().block()).isEmpty();
+    assertThat(read(Map.of("publicAccessBlock", block)).grants(SERVED).block()).isEmpty();
     assertThat(notes).isEmpty();
   }
 
@@ -86,7 +120,7 @@ class BucketDocumentsTest {
             "'Effect':'Allow','NotPrincipal':{'AWS':'main:ann'}",
             PUBLIC + ",'Condition':{'StringEquals':{'aws:username':'ann'}}");
 
-    assertThat(read(Map.of("policy", given)).grants().policy()).isEqualTo(policy(PUBLIC));
+    assertThat(read(Map.of("policy", given)).grants(SERVED).policy()).isEqualTo(policy(PUBLIC));
     assertThat(notes).hasSize(3);
   }
 
@@ -95,7 +129,7 @@ class BucketDocumentsTest {
     String kept = DENY + "{'Bool':{'aws:SecureTransport':'false'}}";
     String given = policy(PUBLIC, kept, DENY + "{'StringNotEquals':{'aws:SourceVpc':'vpc-1'}}");
 
-    var grants = read(Map.of("policy", given, "acl", ACL)).grants();
+    var grants = read(Map.of("policy", given, "acl", ACL)).grants(SERVED);
 
     assertThat(grants.policy()).isEqualTo(policy(kept));
     assertThat(grants.block()).contains(AccessSettings.BLOCKED);
@@ -103,9 +137,9 @@ class BucketDocumentsTest {
 
   @Test
   void whatCannotBeReadIsNotTakenForUnset() {
-    assertThat(read(Map.of("policy", policy(PUBLIC)), "publicAccessBlock").grants().policy())
+    assertThat(read(Map.of("policy", policy(PUBLIC)), "publicAccessBlock").grants(SERVED).policy())
         .isEmpty();
-    assertThat(read(Map.of("acl", ACL), "policy").grants().policy()).isEmpty();
+    assertThat(read(Map.of("acl", ACL), "policy").grants(SERVED).policy()).isEmpty();
     assertThat(read(Map.of(), "versioning").tellsHistory()).isFalse();
     assertThat(read(Map.of("versioning", "<html/>")).tellsHistory()).isFalse();
     assertThat(read(Map.of(), "object-lock").tellsHistory()).isTrue();

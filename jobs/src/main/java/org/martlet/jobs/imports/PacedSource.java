@@ -102,6 +102,11 @@ record PacedSource(Source source, Throttle throttle) implements Source {
   }
 
   @Override
+  public boolean allowsAnonymous(ObjectRef object, Headers headers) throws SourceFault {
+    return source.allowsAnonymous(object, headers);
+  }
+
+  @Override
   public void mustShowLocks(SourceVersion version) throws SourceFault {
     source.mustShowLocks(version);
   }

@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,6 +192,95 @@ class SourcePlanIT {
     assertThat(header(shop, "", KEY)).contains("hidden");
     assertThat(header(shop, "/papers", READ)).contains("other:ann");
     assertThat(header(shop, "/papers", "X-History-Location")).contains("Old_Papers");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"s3, ignored-by-s3", "swift, ignored-by-swift"})
+  void anAclThatTheSourceIgnoresOpensNothing(String remote, String bucket) throws Exception {
+    send(there, "PUT", "/" + bucket, READ, PUBLIC + ",other:ann");
+    send(there, "PUT", "/" + bucket + "/o");
+    Target.find("", there, "/" + bucket)
+        .store(
+            "publicAccessBlock",
+            "<PublicAccessBlockConfiguration><IgnorePublicAcls>true</IgnorePublicAcls></PublicAccessBlockConfiguration>");
+
+    run(plan(remote, "--account new --bucket " + bucket));
+
+    assertThat(header(here, "/" + bucket, READ).orElse("")).doesNotContain(".r");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"s3 | listed | .s3:.r:*", "swift | shown | .r:*,.rlistings"})
+  void anAclThatIsInForceArrives(String remote, String bucket, String acl) throws Exception {
+    send(there, "PUT", "/" + bucket, READ, acl);
+    send(there, "PUT", "/" + bucket + "/o");
+
+    run(plan(remote, "--account new --bucket " + bucket));
+
+    assertThat(header(here, "/" + bucket, READ)).contains(acl);
+  }
+
+  /// Every bucket has a public policy, a public ACL and one object. A guard that no setting shows
+  /// keeps strangers from all but the bucket `open`, and from the objects of `names`.
+  private void respondAsAmazon(HttpExchange exchange) throws IOException {
+    String[] path = exchange.getRequestURI().getPath().split("/");
+    String bucket = path.length > 1 ? path[1] : "";
+    String query = String.valueOf(exchange.getRequestURI().getQuery()).split("[=&]")[0];
+    String grant =
+        "<Grant><Grantee><URI>http://acs.amazonaws.com/groups/global/AllUsers</URI></Grantee><Permission>READ</Permission></Grant>";
+    String body =
+        switch (bucket.isEmpty() ? "buckets" : query) {
+          case "buckets" ->
+              "<ListAllMyBucketsResult><Buckets><Bucket><Name>guarded</Name></Bucket><Bucket><Name>names</Name></Bucket><Bucket><Name>open</Name></Bucket></Buckets></ListAllMyBucketsResult>";
+          case "acl" ->
+              "<AccessControlPolicy><Owner><ID>me</ID></Owner><AccessControlList>%s</AccessControlList></AccessControlPolicy>"
+                  .formatted(path.length > 2 ? "" : grant);
+          case "policy" ->
+              """
+              {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":"*",
+               "Action":"s3:GetObject","Resource":"arn:aws:s3:::%s/*"}]}"""
+                  .formatted(bucket);
+          default ->
+              "<ListBucketResult><IsTruncated>false</IsTruncated><Contents><Key>o</Key><LastModified>2026-01-01T00:00:00Z</LastModified><Size>0</Size></Contents></ListBucketResult>";
+        };
+    boolean isAllowed =
+        exchange.getRequestHeaders().containsKey("Authorization")
+            || bucket.equals("open")
+            || (bucket.equals("names") && path.length == 2);
+    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+    exchange.getResponseHeaders().set("ETag", "\"e\"");
+    exchange.getResponseHeaders().set("Content-Length", "0");
+    exchange.getResponseHeaders().set("Last-Modified", "Thu, 01 Jan 2026 00:00:00 GMT");
+    exchange.sendResponseHeaders(isAllowed ? 200 : 403, isHead ? -1 : body.length());
+    exchange.getResponseBody().write(isHead ? new byte[0] : body.getBytes(StandardCharsets.UTF_8));
+    exchange.close();
+  }
+
+  @Test
+  void onlyWhatAStrangerCanDoAtAmazonBecomesPublic() throws Exception {
+    HttpServer amazon =
+        HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::respondAsAmazon);
+    amazon.start();
+    try {
+      machine.api.call(
+          RemoteRequests.ADD,
+          new RemoteRequests.Adding("amazon", false, false),
+          RemoteAccess.s3("http://127.0.0.1:" + amazon.getAddress().getPort(), "key", "secret"));
+      String output = run(plan("amazon", "--account cloud"));
+
+      List<Integer> statuses = new ArrayList<>();
+      for (String bucket : List.of("/guarded", "/names", "/open")) {
+        send(new Account(machine.api, "cloud"), "PUT", bucket + "/o");
+        statuses.add(machine.anonymous("/v1/AUTH_cloud" + bucket));
+        statuses.add(machine.anonymous("/v1/AUTH_cloud" + bucket + "/o"));
+      }
+      assertThat(statuses).containsExactly(401, 401, 200, 401, 200, 200);
+      assertThat(output).contains("without a key");
+    } finally {
+      amazon.stop(0);
+    }
   }
 
   private void respondAsKeystoneAndSwift(HttpExchange exchange) throws IOException {

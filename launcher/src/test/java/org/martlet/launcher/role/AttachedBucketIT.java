@@ -460,6 +460,37 @@ class AttachedBucketIT extends CopyCase {
     assertThat(service.names().claimants(bucket.container())).isEmpty();
   }
 
+  @Test
+  @Tag("short")
+  void anObjectsAclThatTheSourceIgnoresOpensNothing() throws Exception {
+    create();
+    s3("PUT", "/public", BODY, "x-amz-acl", "public-read");
+    service
+        .containers()
+        .update(caller(), bucket, Headers.of(ListingAttributes.PUBLIC_ACCESS_BLOCK, "0100"));
+    create();
+    attach("s3", BucketImport.State.STARTED);
+    assertThat(anonymous("/v1" + bucket + "/public").statusCode()).isEqualTo(401);
+    finish("public");
+    assertThat(s3("/public")).isEqualTo(BODY);
+    assertThat(anonymous("/v1" + bucket + "/public").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  @Tag("short")
+  void aPrivateObjectInAPublicContainerOfSwiftStaysPrivate() throws Exception {
+    create("X-Container-Read", ".r:*");
+    s3("PUT", "/public", BODY);
+    s3("PUT", "/private", BODY, "x-amz-acl", "private");
+    create("X-Container-Read", ".r:*");
+    attach("swift", BucketImport.State.STARTED);
+    assertThat(anonymous("/v1" + bucket + "/private").statusCode()).isEqualTo(401);
+    finish("private", "public");
+    assertThat(s3("/private")).isEqualTo(BODY);
+    assertThat(anonymous("/v1" + bucket + "/private").statusCode()).isEqualTo(401);
+    assertThat(anonymous("/v1" + bucket + "/public").body()).isEqualTo(BODY);
+  }
+
   /// Whoever reaches this source gets 503.
   @ParameterizedTest
   @CsvSource({"s3,503", "swift,401"})

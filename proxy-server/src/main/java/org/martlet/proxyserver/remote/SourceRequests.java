@@ -120,6 +120,9 @@ public record SourceRequests(StorageService services) {
       @JsonPropertyDescription("The subresources that the remote refuses, with the reasons.")
           Map<String, String> refused,
       @JsonPropertyDescription(
+              "Whether a request without credentials could read some objects, by their names. The empty name stands for the listing.")
+          Map<String, Boolean> anonymous,
+      @JsonPropertyDescription(
               "Whether the bucket here is or was imported from this one, or busy with another import.")
           Relation here) {}
 
@@ -190,8 +193,10 @@ public record SourceRequests(StorageService services) {
     Place place = audited(call);
     Source source = source(place.remote, place.account);
     Relation relation = place.bucket.isEmpty() ? Relation.NONE : relation(place);
+    AnonymousProbe probe = new AnonymousProbe(source, place.bucket);
     if (source.api() == Source.Api.SWIFT || place.bucket.isEmpty()) {
-      return new RemoteSettings(headers(source, place), Map.of(), relation);
+      Map<String, String> headers = headers(source, place);
+      return new RemoteSettings(headers, Map.of(), probe.ofSwift(headers), relation);
     }
     Map<String, String> documents = new TreeMap<>();
     Map<String, String> refused = new TreeMap<>();
@@ -207,7 +212,7 @@ public record SourceRequests(StorageService services) {
         refused.put(setting.parameter(), String.valueOf(e.getMessage()));
       }
     }
-    return new RemoteSettings(documents, refused, relation);
+    return new RemoteSettings(documents, refused, probe.ofS3(documents), relation);
   }
 
   private static Place audited(AdminCall<Place, ?> call) {

@@ -32,6 +32,16 @@ final class S3Requests {
     return send(Read.DOCUMENT, bucket, "", query, new Headers());
   }
 
+  /// Sends a request to the bucket's server without its signature.
+  Reply sendAnonymously(Read read, String bucket, String name, Query query, Headers headers)
+      throws SourceFault {
+    return places
+        .send(
+            new S3Places.Unsigned(read.method(), bucket, name, query, headers, Optional.empty()),
+            (server, target, signed) -> http.send(read, server, target, headers))
+        .conclusive();
+  }
+
   Reply send(Read read, String bucket, String name, Query query, Headers headers)
       throws SourceFault {
     return places.send(

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.martlet.common.config.Secret;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
@@ -293,6 +294,26 @@ public final class S3Source implements Source {
       hasAcls.put(bucket, known);
     }
     return known;
+  }
+
+  /// The ETag must match: a log-in page or another account's bucket may respond in its place.
+  @Override
+  public boolean allowsAnonymous(ObjectRef object, Headers headers) throws SourceFault {
+    String bucket = object.bucket();
+    if (object.name().isEmpty()) {
+      Query first = Query.NONE.and("list-type", "2").and("max-keys", "1");
+      Reply page = requests.sendAnonymously(Read.DOCUMENT, bucket, "", first, headers);
+      return page.isSuccess() && S3Listings.listsObjects(page);
+    }
+    // Some stores show strangers a version only while it is current, and not by its id.
+    for (String id : Stream.of("", object.id().orElse("")).distinct().toList()) {
+      Query query = Query.NONE.and("versionId", id);
+      Reply head = requests.sendAnonymously(Read.HEAD, bucket, object.name(), query, headers);
+      if (head.isSuccess() && head.header("ETag").map(Reply::unquoted).equals(object.etag())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -52,6 +52,10 @@ final class SwiftSession {
     return http.send(read, server, target, headers.set("X-Auth-Token", token().text().reveal()));
   }
 
+  int statusWithoutToken(URI server, String target, Headers headers) throws SourceFault {
+    return http.send(Read.HEAD, server, target, headers).conclusive().status();
+  }
+
   List<String> projects() throws SourceFault {
     return login.projects(token());
   }

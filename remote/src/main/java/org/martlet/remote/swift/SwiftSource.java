@@ -1,6 +1,9 @@
 package org.martlet.remote.swift;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.net.URI;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +55,21 @@ public final class SwiftSource implements Source {
   private final SwiftSession session;
   private final URI storageUrl;
 
+  /// By the path of a container, whether its ACL lets everybody read.
+  private final Cache<String, Boolean> isPublic;
+
   public SwiftSource(Remote remote, SourceHttp http, InstantSource clock) {
-    this(new SwiftSession(remote.access(), http, clock), URI.create(remote.endpoint()));
+    this(
+        new SwiftSession(remote.access(), http, clock),
+        URI.create(remote.endpoint()),
+        CacheBuilder.newBuilder()
+            .maximumSize(10_000)
+            .expireAfterWrite(Duration.ofMinutes(5))
+            .build());
   }
 
-  private SwiftSource(SwiftSession session, URI storageUrl) {
+  private SwiftSource(SwiftSession session, URI storageUrl, Cache<String, Boolean> isPublic) {
+    this.isPublic = isPublic;
     this.session = session;
     this.storageUrl = storageUrl;
   }
@@ -127,7 +140,8 @@ public final class SwiftSource implements Source {
     String url = storageUrl.toString();
     return new SwiftSource(
         session,
-        URI.create(url.substring(0, url.lastIndexOf('/') + 1) + PercentCoding.encode(name)));
+        URI.create(url.substring(0, url.lastIndexOf('/') + 1) + PercentCoding.encode(name)),
+        isPublic);
   }
 
   @Override
@@ -331,9 +345,31 @@ public final class SwiftSource implements Source {
     return false;
   }
 
+  /// A store that also speaks S3 can have private objects in a public container. Swift's API shows
+  /// that only by refusing a stranger.
   @Override
-  public Optional<SourceAcl> acl(SourceVersion version) {
-    return Optional.empty();
+  public Optional<SourceAcl> acl(SourceVersion version) throws SourceFault {
+    String container = storageUrl.getRawPath() + path(version.bucket());
+    Boolean known = isPublic.getIfPresent(container);
+    if (known == null) {
+      known = bucketHeaders(version.bucket()).getOr("X-Container-Read", "").contains(".r:*");
+      isPublic.put(container, known);
+    }
+    return known && List.of(401, 403).contains(statusWithoutToken(version.ref(), new Headers()))
+        ? Optional.of(new SourceAcl("", List.of()))
+        : Optional.empty();
+  }
+
+  /// StaticWeb redirects a stranger who asks for the container.
+  @Override
+  public boolean allowsAnonymous(ObjectRef object, Headers headers) throws SourceFault {
+    int status = statusWithoutToken(object, headers);
+    return status / 100 == 2 || (status == 301 && object.name().isEmpty());
+  }
+
+  private int statusWithoutToken(ObjectRef object, Headers headers) throws SourceFault {
+    String below = object.name().isEmpty() ? path(object.bucket()) : path(object) + AS_STORED;
+    return session.statusWithoutToken(storageUrl, storageUrl.getRawPath() + below, headers);
   }
 
   @Override

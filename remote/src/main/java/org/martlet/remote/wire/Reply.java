@@ -137,6 +137,14 @@ public record Reply(String about, int status, Headers headers, byte[] content, B
     return SourceHttp.asksForPatience(status) ? fault : fault.asRejection();
   }
 
+  /// This response, unless it only asks to try again.
+  public Reply conclusive() throws SourceFault {
+    if (SourceHttp.isPassing(status)) {
+      throw unexpected("the source fails");
+    }
+    return this;
+  }
+
   /// Gives up the body.
   ///
   /// @param detail may come from the source, so it is cut and cleaned

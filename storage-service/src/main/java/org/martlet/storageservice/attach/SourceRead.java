@@ -139,7 +139,11 @@ record SourceRead(
 
   private Headers attributes(Source source, SourceVersion version) throws SourceFault {
     Headers shown = new Headers();
-    SourceAttributes.of(version, source.tags(version), source.acl(version), bucket.container())
+    SourceAttributes.of(
+            version,
+            source.tags(version),
+            SourceAttributes.aclInForce(source, version),
+            bucket.container())
         .forEach((name, value) -> shown.set(FieldName.canonical(FieldName.lower(name)), value));
     if (!version.id().equals(ListedVersion.NULL)) {
       shown

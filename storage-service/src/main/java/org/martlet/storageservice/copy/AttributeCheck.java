@@ -40,7 +40,7 @@ record AttributeCheck(ClusterName local, Placed placed, SourceVersion version, H
           Kind.DIFFERENT,
           "It is encrypted at the source, but not here. Run 'martlet encryption encrypt'.");
     }
-    var losses = new Losses(local, version, local.source().acl(version));
+    var losses = new Losses(local, version, SourceAttributes.aclInForce(local.source(), version));
     Map<String, Verdict> all = differences(losses.remainder());
     String lost = String.join(" ", losses.sentences(Attributes.storageClass(here)));
     Differences faults = new Differences(Maps.filterEntries(all, one -> !isOfClient(one)));

@@ -166,7 +166,7 @@ final class BodyCopy {
   }
 
   private Headers attributes(SourceVersion version) throws SourceFault, InterruptedException {
-    Optional<SourceAcl> acl = source.acl(version);
+    Optional<SourceAcl> acl = SourceAttributes.aclInForce(source, version);
     if (!new Losses(local, version, acl).sentences(StoragePolicy.STANDARD).isEmpty()) {
       lost.add(ALTERED);
     }

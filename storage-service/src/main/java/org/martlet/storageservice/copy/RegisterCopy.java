@@ -36,7 +36,7 @@ record RegisterCopy(ClusterName local, Placed placed) {
       return due;
     }
     SourceVersion version = local.source().describe(placed.version().in(local.of().bucket()));
-    Headers there = local.translate(version, local.source().acl(version));
+    Headers there = local.translate(version, SourceAttributes.aclInForce(local.source(), version));
     for (Register kind : Register.OF_CLIENTS) {
       if (!isSetByClient(here, kind) && replaces(kind, there, here.attributes())) {
         due.put(kind, there.getOr(kind.header(), ""));

@@ -94,6 +94,16 @@ public final class SourceAttributes {
     }
   }
 
+  /// A version's ACL at the source, without a grant to everybody that has no effect there.
+  public static Optional<SourceAcl> aclInForce(Source source, SourceVersion version)
+      throws SourceFault {
+    Optional<SourceAcl> acl = source.acl(version);
+    Optional<SourceAcl> closed = acl.map(SourceAcl::withoutEverybody);
+    return closed.equals(acl) || source.allowsAnonymous(version.ref(), new Headers())
+        ? acl
+        : closed;
+  }
+
   /// A private object needs an ACL only where the bucket's would open it.
   static Optional<String> acl(SourceAcl acl, ContainerInfo container) {
     String readers =
@@ -119,8 +129,10 @@ public final class SourceAttributes {
         .toList();
   }
 
+  /// The users of the source are not those of this cluster, so their group is not kept.
   private static boolean isKept(SourceAcl.Grant grant, ContainerInfo container) {
-    return Likeness.element(grant).isPresent()
+    return grant.isForEverybody()
+        && Likeness.element(grant).isPresent()
         && !container.refusesAcls()
         && !container.rules().blocked().blockAcls();
   }
