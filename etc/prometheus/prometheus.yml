@@ -22,11 +22,16 @@ scrape_configs:
     scheme: https
     tls_config:
       ca_file: ca.pem
+    # The setting health.metrics_token. Without it, the metrics of buckets and their alert are missing.
+    authorization:
+      credentials: "REPLACE ME"
     static_configs:
       - targets: ["10.0.0.11:6200", "10.0.0.12:6200", "10.0.0.13:6200"]
 
   # A cluster by hand. Its proxies answer on the port that you set in [metrics] of proxy-server.toml.
   # If container servers run as separate processes, add their ports (6201), too.
   # - job_name: martlet-by-hand
+  #   authorization:
+  #     credentials: "REPLACE ME"
   #   static_configs:
   #     - targets: ["10.0.0.10:6203", "10.0.1.1:6200", "10.0.1.2:6200", "10.0.1.3:6200"]

@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("operations")
 class MetricsIT {
+  private static final String TOKEN = PrometheusProcess.TOKEN;
   private static final Path HOME = MartletProcess.home();
   private static final Path ALERTS = HOME.resolve("etc/prometheus/martlet-alerts.yml");
   private static final List<Path> ALERT_TESTS =
@@ -61,6 +62,8 @@ class MetricsIT {
             Map.of(
                 "MARTLET_CLUSTER__AUDIT__DIRECTORY",
                 work.resolve("audit").toString(),
+                "MARTLET_CLUSTER__HEALTH__METRICS_TOKEN",
+                TOKEN,
                 "MARTLET_CONTAINER_SERVER__BUCKET_METRICS__INTERVAL",
                 "100 ms"));
     byte[] body = "a body".getBytes(StandardCharsets.UTF_8);
@@ -95,7 +98,9 @@ class MetricsIT {
   private static HttpResponse<String> page(String address) throws IOException {
     try (HttpClient http = HttpClient.newHttpClient()) {
       URI uri = URI.create("http://" + address + "/metrics");
-      return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+      return http.send(
+          HttpRequest.newBuilder(uri).header("Authorization", "Bearer " + TOKEN).build(),
+          HttpResponse.BodyHandlers.ofString());
     } catch (InterruptedException e) {
       throw new AssertionError("interrupted", e);
     }

@@ -21,7 +21,7 @@ final class MetricsPageText {
 
       - Units are seconds and bytes. The names of counters end in `_total`, those of points in time in `_timestamp_seconds` (since 1970).
       - A histogram `x` has the series `x_bucket{le}`, `x_sum` and `x_count`, and `x_max` beside it: the largest value of the last minutes.
-      - Only the [metrics of buckets](../use/quotas.md#metrics) have names that clients choose. Unusual verbs are `OTHER`, policies above 31 `other`. `resource` is `account`, `container`, `object`,
+      - Only the [metrics of buckets](../use/quotas.md#metrics) have names that clients choose, and only they need a token. Unusual verbs are `OTHER`, policies above 31 `other`. `resource` is `account`, `container`, `object`,
         `batch` (many rows at once), `replication` or `other`. `policy` is `none` if a request concerns no object. `status` is the first digit of the code, such as `2xx`.
       - In the S3 API, a bucket counts as `container`, and the list of buckets as `account`. A proxy's `server` is `proxy`, and `s3` for the port of `[s3]`.
         At object servers, the PUT and GET of a fragment count as `object`, and other requests about fragments as `replication`.

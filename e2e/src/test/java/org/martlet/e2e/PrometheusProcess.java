@@ -20,6 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// A Prometheus of Debian's package that scrapes servers, and what it answers.
 final class PrometheusProcess implements AutoCloseable {
+  static final String TOKEN = "a-token-for-Prometheus";
+
   private static final Duration PATIENCE = Duration.ofSeconds(180);
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -46,10 +48,12 @@ final class PrometheusProcess implements AutoCloseable {
           scrape_interval: 1s
         scrape_configs:
           - job_name: martlet-storage
+            authorization:
+              credentials: %s
             static_configs:
               - targets: [%s]
         """
-            .formatted(list));
+            .formatted(TOKEN, list));
     Path log = directory.resolve("prometheus.log");
     String address = "127.0.0.1:" + FreePorts.find(1).getFirst();
     Process process =

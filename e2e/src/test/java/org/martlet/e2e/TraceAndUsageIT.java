@@ -56,6 +56,8 @@ class TraceAndUsageIT {
                 "false",
                 "MARTLET_PROXY_SERVER__METRICS__BIND_PORT",
                 "" + ports.get(2),
+                "MARTLET_CLUSTER__HEALTH__METRICS_TOKEN",
+                PrometheusProcess.TOKEN,
                 "MARTLET_CONTAINER_SERVER__BUCKET_METRICS",
                 "{limit = 2, batch = 3, interval = '100 ms'}"));
     second =
@@ -190,7 +192,7 @@ class TraceAndUsageIT {
     Waiting.await(
         List.of(lines).toString(),
         () ->
-            send("GET", metrics)
+            send("GET", metrics, "Authorization", "Bearer " + PrometheusProcess.TOKEN)
                 .body()
                 .lines()
                 .filter(

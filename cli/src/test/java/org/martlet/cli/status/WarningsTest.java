@@ -109,7 +109,8 @@ final class WarningsTest {
                 configured,
                 HealthConfig.DEFAULT.importWarning(),
                 HealthConfig.DEFAULT.mirrorWarning(),
-                HealthConfig.DEFAULT.holdLimit());
+                HealthConfig.DEFAULT.holdLimit(),
+                Optional.empty());
     ClusterStatus status = new Warnings(figures, Samples.NO_CLUES, health, NOW).added();
     assertThat(status.warnings()).hasSize(warnings);
     assertThat(status.healthy()).isEqualTo(healthy);

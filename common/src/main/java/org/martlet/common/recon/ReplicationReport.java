@@ -63,6 +63,17 @@ public record ReplicationReport(
         paused, rings, kept, fragments, repairs, services, waitingPartBytes, keptParts);
   }
 
+  /// Without the texts that can name accounts, buckets and objects.
+  public ReplicationReport withoutNames() {
+    List<Service> nameless =
+        services.stream()
+            .map(s -> new Service(s.service, s.done, s.left, s.errors, s.running, s.lastPass, null))
+            .toList();
+    KeptParts counted = keptParts == null ? null : new KeptParts(keptParts.uploads, "");
+    return new ReplicationReport(
+        paused, rings, holdings, fragments, repairs, nameless, waitingPartBytes, counted);
+  }
+
   /// A server that does not know a ring has done nothing by it.
   public RingState ring(String name) {
     return rings.getOrDefault(

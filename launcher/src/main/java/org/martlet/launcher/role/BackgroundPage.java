@@ -18,7 +18,7 @@ import org.martlet.control.jobs.JobsPage;
 import org.martlet.replicator.sweep.HandoverCollector;
 
 /// The state and the control of a process's background work, in front of its services:
-/// `GET /recon/martlet/{replication,handovers}`, unsigned, and
+/// `GET /recon/martlet/{replication,handovers}`, which has names only if it is signed, and
 /// `POST /replication/{pause,resume,pass}`, signed.
 ///
 /// - Threads: any.
@@ -67,26 +67,38 @@ final class BackgroundPage {
       }
       try {
         return CompletableFuture.completedFuture(
-            request.method().equals("POST") ? steer(server, path) : status(request));
+            request.method().equals("POST")
+                ? steer(server, path)
+                : status(request, isSigned(server)));
       } catch (Refused refused) {
         return CompletableFuture.completedFuture(refused.response());
       }
     };
   }
 
-  private Response status(Request request) {
+  private boolean isSigned(ServerRequest server) {
+    try {
+      signature.check(server);
+      return true;
+    } catch (Refused unsigned) {
+      return false;
+    }
+  }
+
+  private Response status(Request request, boolean withNames) {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       throw new Refused(405, "The method is not allowed here", Headers.of("Allow", "GET, HEAD"));
     }
     if (request.rawPath().equals(HandoverCollector.PATH)) {
       return handovers(request);
     }
-    return Response.json(
+    ReplicationReport report =
         switch (request.target()) {
           case ReplicationReport.ONLY_RINGS -> BackgroundJson.ofRings(running());
           case ReplicationReport.ONLY_NOTABLE -> BackgroundJson.of(running()).notable();
           default -> BackgroundJson.of(running());
-        });
+        };
+    return Response.json(withNames ? report : report.withoutNames());
   }
 
   private Response handovers(Request request) {
@@ -123,6 +135,6 @@ final class BackgroundPage {
       case "pass" -> background.passNow();
       default -> throw new Refused(404, "No such command; there are pause, resume and pass");
     }
-    return status(new Request("GET", ReplicationReport.PATH, new Headers(), Body.empty()));
+    return status(new Request("GET", ReplicationReport.PATH, new Headers(), Body.empty()), true);
   }
 }

@@ -223,7 +223,7 @@ final class ContainerService implements AutoCloseable {
         config,
         tls,
         runtime.loops(),
-        new MetricsPage(runtime.metrics(), runtime.storageFront(handler)),
+        new MetricsPage(runtime.metrics(), runtime.metricsToken(), runtime.storageFront(handler)),
         ServerMeters.of(runtime.metrics().registry(), name, UrlForm.STORAGE),
         runtime.accessLog(name),
         // Lifecycle rules take the day from the Date of these responses.

@@ -143,7 +143,10 @@ final class ObjectService implements AutoCloseable {
               config.http(),
               tls,
               runtime.loops(),
-              new MetricsPage(runtime.metrics(), runtime.storageFront(addressee.before(pages))),
+              new MetricsPage(
+                  runtime.metrics(),
+                  runtime.metricsToken(),
+                  runtime.storageFront(addressee.before(pages))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());

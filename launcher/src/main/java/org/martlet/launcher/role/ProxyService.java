@@ -249,7 +249,10 @@ public final class ProxyService {
                 http,
                 metrics.tls() ? tls : Optional.empty(),
                 runtime.loops(),
-                runtime.operators().beforeProxy(runtime.front(MetricsPage.of(runtime.metrics()))),
+                runtime
+                    .operators()
+                    .beforeProxy(
+                        runtime.front(MetricsPage.of(runtime.metrics(), runtime.metricsToken()))),
                 ServerMeters.unseen(),
                 RequestLog.NONE,
                 runtime.clock()));

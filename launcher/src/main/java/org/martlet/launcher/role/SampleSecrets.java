@@ -69,6 +69,7 @@ public final class SampleSecrets {
     note("other_secret", common.otherSecret());
     note("sealing_key", Optional.of(common.sealingKey()).filter(k -> !k.equals(common.secret())));
     note("other_sealing_key", common.otherSealingKey());
+    note("metrics_token", cluster.health().metricsToken());
     cluster.eventReceivers().forEach(to -> note("the secret of " + to.name(), to.secret()));
   }
 

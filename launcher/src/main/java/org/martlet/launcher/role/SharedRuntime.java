@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.budget.DiskBudgets;
+import org.martlet.common.config.Secret;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
@@ -71,6 +72,7 @@ public final class SharedRuntime implements AutoCloseable {
   private final Timing clock;
   private final TimestampSource timestamps;
   private final Metrics metrics = new Metrics().withJvm().withVersion(Version.text());
+  private final Optional<Secret> metricsToken;
   private final Disk disk;
   private final DiskBudgets budgets = new DiskBudgets();
   private final Codecs codecs = Codecs.fastest();
@@ -113,6 +115,7 @@ public final class SharedRuntime implements AutoCloseable {
       KeyValueConfig memory, Cluster cluster, ProcessLog log, AuditConfig auditing) {
     this.clock = cluster.timing();
     this.timestamps = new TimestampSource(clock);
+    this.metricsToken = cluster.health().metricsToken();
     this.disk = cluster.platform().disk();
     this.instance = new ReconContext.Instance(Version.text(), UUID.randomUUID(), clock.instant());
     this.audit =
@@ -179,6 +182,10 @@ public final class SharedRuntime implements AutoCloseable {
 
   public Metrics metrics() {
     return metrics;
+  }
+
+  Optional<Secret> metricsToken() {
+    return metricsToken;
   }
 
   public Codecs codecs() {

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -38,6 +39,7 @@ import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.replicator.sweep.HandoverCollector;
@@ -256,9 +258,14 @@ class KeylessNodeIT extends NodeCase {
     Waiting.await(
         "an error of the inventory",
         () ->
-            http.send(status, HttpResponse.BodyHandlers.ofString())
-                .body()
+            new String(
+                    devices.askServer(object.primaries().getFirst(), ReplicationReport.PATH).body(),
+                    StandardCharsets.UTF_8)
                 .contains("must be encrypted"));
+    assertThat(http.send(status, HttpResponse.BodyHandlers.ofString()).body())
+        .as("without a signature")
+        .contains("inventory")
+        .doesNotContain("AUTH_reported");
     assertThat(get("/AUTH_reported/c")).isEqualTo("o\n");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Headers;
@@ -14,7 +15,7 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.runtime.Metrics;
 
 class MetricsPageTest {
-  private final MetricsPage page = MetricsPage.of(new Metrics().withVersion("1"));
+  private final MetricsPage page = MetricsPage.of(new Metrics().withVersion("1"), Optional.empty());
 
   private record Get(Request request) implements ServerRequest {
     @Override
@@ -35,6 +36,21 @@ class MetricsPageTest {
 
   private Response get() {
     return page.handle(new Get(Request.withoutBody("GET", "/metrics", new Headers()))).join();
+  }
+
+  @Test
+  void noNameEscapesWhateverItsCharacters() {
+    Metrics metrics = new Metrics().withVersion("1");
+    for (String name :
+        List.of("a\nhidden", "b\rhidden", "c\u2028hidden", "d\"} hidden", "{hidden")) {
+      metrics.registry().counter("first", "account", name).increment();
+      metrics.registry().counter("second", "area", "x", "bucket", name).increment();
+    }
+    Request request = Request.withoutBody("GET", "/metrics", new Headers());
+    Response response = MetricsPage.of(metrics, Optional.empty()).handle(new Get(request)).join();
+    assertThat(new String(Bodies.readAll(response.body(), 1 << 20).join()))
+        .contains("martlet_build_info{")
+        .doesNotContain("hidden");
   }
 
   @Test
