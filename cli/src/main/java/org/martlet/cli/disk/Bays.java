@@ -37,8 +37,9 @@ sealed interface Bays permits HomeBays, RootBays {
 
   /// Forgets a disk that is closed, and in no ring.
   ///
+  /// @param isDead whether the operator has given it up
   /// @return what is left for the operator to do
-  String forget(Bay bay) throws IOException;
+  String forget(Bay bay, boolean isDead) throws IOException;
 
   /// The format for a new disk: that of `cluster.toml`, or a later one that all others here have. A
   /// disk with an older one would make the cluster look as if it were not finalized.

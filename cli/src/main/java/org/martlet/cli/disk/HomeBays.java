@@ -1,6 +1,7 @@
 package org.martlet.cli.disk;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.martlet.control.machine.Machine;
 import org.martlet.control.machine.MachineDisk;
 import org.martlet.control.machine.RingKind;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.rotation.ExposedSecret;
 
 /// The disks of a machine that runs `martlet serve`.
 public record HomeBays(Home home) implements Bays {
@@ -71,6 +73,11 @@ public record HomeBays(Home home) implements Bays {
     Optional<String> known =
         Disks.isDevice(path) ? recognized(before, path, wanted, there.isPresent()) : wanted;
     UUID device = Disks.make(home, before, path, newFormat(home.clusterFile()));
+    Optional<MachineDisk> old =
+        known.flatMap(before::disk).filter(disk -> !disk.device().equals(device));
+    if (old.isPresent()) {
+      noteDead();
+    }
     Machine after =
         home.change(
             machine -> {
@@ -80,6 +87,8 @@ public record HomeBays(Home home) implements Bays {
                       .orElseGet(() -> machine.nameFor(path));
               return machine.with(new MachineDisk(name, path, device));
             });
+    old.filter(disk -> !disk.path().equals(path) && Disks.whyMissing(before, disk).isEmpty())
+        .ifPresent(disk -> erase(disk.path()));
     return bay(after, Disks.at(after, path).orElseThrow());
   }
 
@@ -137,14 +146,51 @@ public record HomeBays(Home home) implements Bays {
   }
 
   @Override
-  public String forget(Bay bay) throws IOException {
+  public String forget(Bay bay, boolean isDead) throws IOException {
+    Machine before = home.machine();
+    if (isDead || before.disk(bay.name()).flatMap(d -> Disks.whyMissing(before, d)).isPresent()) {
+      noteDead();
+    }
     home.change(machine -> machine.withoutDisk(bay.name()));
-    try {
-      HomeCopies.remove(home, bay.directory());
+    Optional<String> failure = erase(bay.directory());
+    if (failure.isEmpty()) {
       return "You can unmount " + bay.directory() + ".";
+    }
+    new ExposedSecret(home).note();
+    return "You can unmount %s. It may still hold the cluster's secrets, in %s: %s"
+        .formatted(bay.directory(), DeviceIdentity.HOME, failure.get());
+  }
+
+  /// Erases the home's copy on a disk that leaves, and returns the reason if it cannot.
+  Optional<String> erase(Path disk) {
+    try {
+      HomeCopies.removeAll(home, disk);
+      return Optional.empty();
     } catch (IOException e) {
-      return "You can unmount %s. It may still hold the cluster's secrets, in %s: %s"
-          .formatted(bay.directory(), DeviceIdentity.HOME, Failures.inWords(e));
+      return Optional.of(Failures.inWords(e));
+    }
+  }
+
+  private void noteDead() throws IOException {
+    if (HomeCopies.areKept(home)) {
+      new ExposedSecret(home).note();
+    }
+  }
+
+  /// Changes the cluster's secret if a disk has left with it.
+  void changeExposedSecret(PrintWriter out) {
+    try {
+      new ExposedSecret(home)
+          .change(out::println)
+          .ifPresent(
+              end ->
+                  out.printf(
+                      "The old disk may hold the cluster's old secret, which ends at %s. Next: martlet cluster backup NEW_FILE%n",
+                      end));
+    } catch (IOException | UserMistake e) {
+      out.println(
+          "The old disk may hold the cluster's secret. This machine's server changes it as soon as it can, which is not now: "
+              + Failures.inWords(e));
     }
   }
 }

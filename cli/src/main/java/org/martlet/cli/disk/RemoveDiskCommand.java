@@ -129,7 +129,8 @@ final class RemoveDiskCommand implements Callable<Integer> {
     }
     here.bays().vacate(bay, here);
     here.servers().close(bay);
-    here.out().println(bay.name() + " has left the cluster. " + here.bays().forget(bay));
+    here.out().println(bay.name() + " has left the cluster. " + here.bays().forget(bay, dead));
+    here.changeExposedSecret();
   }
 
   private void check(Workshop here, Bay bay, boolean inRings) {

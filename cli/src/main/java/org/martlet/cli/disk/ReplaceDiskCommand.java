@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Put an empty disk in the place of a dead one.",
-      "It keeps the name, so no ring changes, and the other replicas fill it. Nothing is erased."
+      "It keeps the name, so no ring changes, and the other replicas fill it. No data is erased."
     })
 final class ReplaceDiskCommand extends DiskCommand {
   @Parameters(index = "0", paramLabel = "DISK", description = DISK)
@@ -71,6 +71,10 @@ final class ReplaceDiskCommand extends DiskCommand {
   private static UserMistake stillThere(Workshop here, Bay bay) throws IOException {
     here.bays().vacate(bay, here);
     here.servers().close(bay);
+    if (here.bays() instanceof HomeBays own) {
+      // If this fails, the change of the secret that follows the swap must do.
+      var _ = own.erase(bay.directory());
+    }
     return new UserMistake(
         "the old disk is still in %1$s. Unmount it, mount an empty one there, and run this again. If it is sound: martlet disk add %1$s"
             .formatted(bay.directory()));

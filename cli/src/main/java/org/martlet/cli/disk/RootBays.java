@@ -166,7 +166,7 @@ record RootBays(Path clusterFile, List<Service> services) implements Bays {
   public void vacate(Bay bay, Workshop here) {}
 
   @Override
-  public String forget(Bay bay) {
+  public String forget(Bay bay, boolean isDead) {
     return "Unmount "
         + bay.directory()
         + " and remove that directory, so that the servers forget it.";

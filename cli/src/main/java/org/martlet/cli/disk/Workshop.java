@@ -94,6 +94,14 @@ record Workshop(Bays bays, Cluster cluster, NodeClient client, PrintWriter out) 
           "It gets data when it is in the rings, which are made by hand here: martlet ring-builder"
               + " BUILDER add, rebalance, and martlet ring push.");
     }
+    changeExposedSecret();
+  }
+
+  /// Only a machine with a home keeps secrets on its disks.
+  void changeExposedSecret() {
+    if (bays instanceof HomeBays own) {
+      own.changeExposedSecret(out);
+    }
   }
 
   void mustSeeOtherCopies(Bay bay) {

@@ -1,9 +1,12 @@
 package org.martlet.control.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +35,7 @@ public final class HomeCopies {
   public static final String MOVE_PATH = "/home.move";
 
   private static final Logger LOG = LoggerFactory.getLogger(HomeCopies.class);
+  private static final int MAX_SECRET_BYTES = 1 << 20;
   private static final String MARK = "copy-of";
   private static final String FORMER_HOMES = "etc/former-homes";
 
@@ -256,14 +260,35 @@ public final class HomeCopies {
     }
   }
 
-  /// Removes the copy from a disk, if it has one. An audit log stays.
+  /// Whether a machine keeps copies on its disks: the loss of its home would be the loss of the
+  /// cluster or of other disks.
+  public static boolean areKept(Home home) throws IOException {
+    return isOnDisk(home) || !home.hasCompany(home.machine().network());
+  }
+
+  /// Erases the copy on a disk, if it has one. An audit log stays.
   ///
   /// @throws IOException also if it has master keys that the home lacks; nothing is removed then
   public static void remove(Home home, Path disk) throws IOException {
-    Home copy = on(disk);
-    if (!Files.exists(copy.root().resolve(MARK))) {
-      return;
+    if (Files.exists(on(disk).root().resolve(MARK))) {
+      erase(home, on(disk));
     }
+  }
+
+  /// Erases the copy on a disk that leaves the machine, or the home that the machine once had there.
+  public static void removeAll(Home home, Path disk) throws IOException {
+    Home there = on(disk);
+    if (there.root().equals(home.root())) {
+      throw new IOException("it is the home directory");
+    }
+    // The disk of another machine may be mounted there by mistake.
+    Optional<String> owner = machineId(there);
+    if (owner.isPresent() ? owner.equals(machineId(home)) : isCopy(there)) {
+      erase(home, there);
+    }
+  }
+
+  private static void erase(Home home, Home copy) throws IOException {
     List<Path> all;
     try (Stream<Path> paths = Files.walk(copy.root())) {
       all = paths.filter(path -> !path.startsWith(copy.audit())).toList();
@@ -279,10 +304,15 @@ public final class HomeCopies {
     Files.deleteIfExists(copy.machineFile());
     for (Path path : all.reversed()) {
       if (!path.equals(copy.root()) && !path.endsWith(MARK)) {
+        if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+          // A deleted file's bytes would stay on the disk.
+          Files.write(
+              path, new byte[(int) Math.min(Files.size(path), MAX_SECRET_BYTES)], WRITE, SYNC);
+        }
         Files.deleteIfExists(path);
       }
     }
-    Files.delete(copy.root().resolve(MARK));
+    Files.deleteIfExists(copy.root().resolve(MARK));
     if (Files.notExists(copy.audit())) {
       Files.delete(copy.root());
     }

@@ -1,6 +1,7 @@
 package org.martlet.launcher.serve;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import org.martlet.common.http.HttpHandler;
@@ -11,6 +12,7 @@ import org.martlet.control.admission.JoinSecret;
 import org.martlet.control.admission.MachineCertificate;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.UserMistake;
+import org.martlet.control.rotation.ExposedSecret;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /// admits new machines.
 public final class Admission implements MachineService {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+  private static final Duration EXPOSED_PAUSE = Duration.ofMinutes(5);
 
   /// Before the server reads the certificate, which may have expired while the machine was off.
   @Override
@@ -58,6 +61,7 @@ public final class Admission implements MachineService {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // it reports its own failures
   public void start(Context context) {
+    context.runtime().every("exposed-secret", EXPOSED_PAUSE, () -> changeExposed(context.home()));
     if (context.home().hasAuthority()) {
       MachineCertificate certificate =
           new MachineCertificate(context.home(), context.runtime().clock());
@@ -65,6 +69,19 @@ public final class Admission implements MachineService {
           .runtime()
           .timer()
           .scheduleWithFixedDelay(() -> renew(certificate), 1, 1, TimeUnit.MINUTES);
+    }
+  }
+
+  /// A disk command could not change the secret, for example because a machine was down.
+  private static void changeExposed(Home home) {
+    try {
+      new ExposedSecret(home)
+          .change(LOG::debug)
+          .ifPresent(
+              end -> LOG.warn("a dead disk has the cluster's old secret, which ends at {}", end));
+    } catch (IOException | UserMistake e) {
+      LOG.warn(
+          "cannot change the cluster's secret, which a dead disk has: {}", Failures.inWords(e));
     }
   }
 

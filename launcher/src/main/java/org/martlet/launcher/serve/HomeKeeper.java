@@ -42,7 +42,7 @@ final class HomeKeeper implements AutoCloseable {
   private static final int LOOKS_PER_ROUND = 150;
 
   private final Home home;
-  private final Predicate<MachineDisk> hangs;
+  private final Predicate<MachineDisk> isAway;
   private final Set<String> failing = new HashSet<>();
   private volatile List<String> damage = List.of();
   private volatile Optional<Chore> chore = Optional.empty();
@@ -59,16 +59,16 @@ final class HomeKeeper implements AutoCloseable {
   private List<String> secretsKept = List.of();
   private long looks;
 
-  private HomeKeeper(Home home, Predicate<MachineDisk> hangs) {
-    this.hangs = hangs;
+  private HomeKeeper(Home home, Predicate<MachineDisk> isAway) {
+    this.isAway = isAway;
     this.home = home;
   }
 
   /// The first copies are durable on return, before any object is stored.
   ///
-  /// @param hangs whether a write to a disk would block
-  static HomeKeeper start(Home home, Chores chores, Predicate<MachineDisk> hangs) {
-    HomeKeeper keeper = new HomeKeeper(home, hangs);
+  /// @param isAway whether a write to a disk would block, or the disk is out of service
+  static HomeKeeper start(Home home, Chores chores, Predicate<MachineDisk> isAway) {
+    HomeKeeper keeper = new HomeKeeper(home, isAway);
     keeper.keep();
     keeper.chore = Optional.of(chores.every("home-copies", INTERVAL, keeper::look));
     return keeper;
@@ -118,9 +118,9 @@ final class HomeKeeper implements AutoCloseable {
           repair.accept();
           attempt("spare copy", repair::store);
           Machine machine = home.machine();
-          boolean needed = HomeCopies.isOnDisk(home) || !home.hasCompany(machine.network());
+          boolean needed = HomeCopies.areKept(home);
           for (MachineDisk disk : machine.disks()) {
-            if (!hangs.test(disk) && Disks.whyMissing(machine, disk).isEmpty()) {
+            if (!isAway.test(disk) && Disks.whyMissing(machine, disk).isEmpty()) {
               attempt(disk.path().toString(), () -> keep(repair, disk, needed));
             } else {
               copied = Map.of();
@@ -144,7 +144,9 @@ final class HomeKeeper implements AutoCloseable {
   private void keep(HomeRepair repair, MachineDisk disk, boolean needed) throws IOException {
     if (needed) {
       HomeCopies.update(repair, disk.path());
-    } else {
+    }
+    // A command may have taken the disk out of the machine during this round.
+    if (!needed || Disks.at(home.machine(), disk.path()).isEmpty()) {
       HomeCopies.remove(home, disk.path());
     }
   }
