@@ -61,10 +61,17 @@ class ServeIT {
     String id;
     String secret;
     try (MartletProcess first = serve(Map.of("MARTLET_BUCKETS", "photos"))) {
-      id = first.await(Pattern.compile("AWS_ACCESS_KEY_ID=(\\S+)")).group(1);
-      secret = first.await(Pattern.compile("AWS_SECRET_ACCESS_KEY=(\\S+)")).group(1);
+      Path file = Path.of(first.await(Pattern.compile("main:admin is in (\\S+)")).group(1));
+      Map<String, String> exported = new HashMap<>();
+      Pattern.compile("export (\\w+)=(\\S+)")
+          .matcher(Files.readString(file))
+          .results()
+          .forEach(line -> exported.put(line.group(1), line.group(2)));
+      id = exported.get("AWS_ACCESS_KEY_ID");
+      secret = exported.get("AWS_SECRET_ACCESS_KEY");
+      assertThat(first.output()).doesNotContain(secret);
       List<String> screen =
-          first.output().lines().takeWhile(line -> !line.contains("AWS_SECRET")).toList();
+          first.output().lines().takeWhile(line -> !line.contains("main:admin is in")).toList();
       assertThat(screen).hasSizeLessThan(24).anyMatch(line -> line.endsWith("ServerCommand ready"));
       try (S3Client s3 = tenant.s3(id, secret);
           S3Client sample = tenant.s3("test:tester", "testing")) {
@@ -102,7 +109,7 @@ class ServeIT {
           .containsExactly("cat");
       assertThat(second.output())
           .contains("disk d1 is missing", "martlet disk replace", "user        main:admin")
-          .doesNotContain("AWS_SECRET", secret, "a secret of the app");
+          .doesNotContain("AWS_SECRET", "first-password", secret, "a secret of the app");
       assertThat(work.resolve("d1")).isEmptyDirectory();
       assertThat(second.stop()).as(second.output()).isZero();
     }

@@ -1,11 +1,11 @@
 package org.martlet.cli.user;
 
-import java.io.Console;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.common.tls.TlsProblem;
 import org.martlet.common.tls.Trust;
 import org.martlet.control.operator.UserMistake;
@@ -84,7 +84,7 @@ class Login {
 
   static String key() {
     return given(null, "ST_KEY")
-        .or(() -> typed("password: "))
+        .or(() -> TerminalSecrets.ask("password: "))
         .orElseThrow(() -> new UserMistake("there is no password to log in with: set ST_KEY"));
   }
 
@@ -92,13 +92,5 @@ class Login {
     return Optional.ofNullable(option)
         .or(() -> Optional.ofNullable(System.getenv(variable)))
         .filter(text -> !text.isEmpty());
-  }
-
-  /// Without a terminal, there may be no console at all.
-  static Optional<String> typed(String prompt) {
-    return Optional.ofNullable(System.console())
-        .filter(Console::isTerminal)
-        .map(console -> console.readPassword("%s", prompt))
-        .map(String::new);
   }
 }

@@ -3,6 +3,7 @@ package org.martlet.cli.user;
 import java.io.PrintWriter;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.auth.api.PasswordRequests;
@@ -54,10 +55,10 @@ final class UsersPasswordCommand extends ApiCommand {
 
   private static String typed() {
     String first =
-        Login.typed("new password: ")
+        TerminalSecrets.ask("new password: ")
             .orElseThrow(
                 () -> new UserMistake("there is no terminal to type at: say --password-file FILE"));
-    if (!Login.typed("new password again: ").equals(Optional.of(first))) {
+    if (!TerminalSecrets.ask("new password again: ").equals(Optional.of(first))) {
       throw new UserMistake("the two passwords differ, so nothing is changed");
     }
     return first;

@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -56,6 +57,19 @@ public final class JoinClient {
   public record Denied(String why) implements Outcome {}
 
   public Outcome ask(Credential credential) {
+    return ask(credential, "POST");
+  }
+
+  /// Makes a token useless.
+  ///
+  /// @return why it may still work; empty if it does not
+  public static Optional<String> withdraw(JoinToken token) {
+    return new JoinClient(token.issuer()).ask(token, "DELETE") instanceof Absent absent
+        ? Optional.of(token.issuer() + ": " + absent.why())
+        : Optional.empty();
+  }
+
+  private Outcome ask(Credential credential, String method) {
     try {
       Reply shown = send(PinnedTrust.anybody(), "GET", "", MAX_AUTHORITY_BYTES);
       if (shown.status() != 200) {
@@ -68,15 +82,24 @@ public final class JoinClient {
         return new Denied(credential.stranger());
       }
       Optional<String> mismatch = ProtocolGeneration.mismatch(shown.generation());
-      if (mismatch.isPresent()) {
+      if (mismatch.isPresent() && method.equals("POST")) {
         return new Denied(mismatch.get() + ": install the cluster's release here");
       }
-      return outcome(
+      Reply reply =
           send(
               PinnedTrust.signedBy(authority),
-              "POST",
+              method,
               credential.authorization(authority),
-              JoinResponse.MAX_BYTES));
+              JoinResponse.MAX_BYTES);
+      if (reply.status() == 410
+          && credential instanceof JoinToken token
+          && !token.issuer().equals(member)) {
+        Outcome there = new JoinClient(token.issuer()).ask(token);
+        return there instanceof Absent absent
+            ? new Absent("the token is from %s: %s".formatted(token.issuer(), absent.why()))
+            : there;
+      }
+      return outcome(reply);
     } catch (CertificateException e) {
       return new Absent("it is not a machine of a Martlet cluster");
     } catch (IOException e) {
@@ -87,7 +110,8 @@ public final class JoinClient {
   private static Outcome outcome(Reply reply) {
     if (reply.status() != 200) {
       String text = Sheet.shown(new String(reply.body(), UTF_8).strip());
-      return reply.status() == 403 ? new Denied(text) : new Absent(text);
+      // After 204, the token has just been withdrawn.
+      return Set.of(204, 403, 410).contains(reply.status()) ? new Denied(text) : new Absent(text);
     }
     try {
       return new Admitted(JoinResponse.parse(reply.body()));

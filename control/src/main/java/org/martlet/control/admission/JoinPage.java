@@ -21,10 +21,10 @@ import org.martlet.control.machine.Home;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Admits machines, at the storage ports: `GET /join` shows the authority, and `POST /join` gives
-/// the [JoinResponse] to a machine with a [Credential].
+/// Admits machines, at the storage ports: `GET /join` shows the authority, `POST /join` gives the
+/// [JoinResponse] to a machine with a [Credential], and `DELETE /join` withdraws a token.
 ///
-/// - Threads: any; files are read on the executor's, and only for an admitted machine.
+/// - Threads: any; files are read on the executor's, and only for a valid credential.
 public final class JoinPage {
   static final String PATH = "/join";
   static final String VOUCHER = "X-Martlet-Voucher";
@@ -36,7 +36,7 @@ public final class JoinPage {
   private final ClusterSecret secret;
   private final Optional<JoinSecret> joinSecret;
   private final InstantSource clock;
-  private final HttpHandler admission;
+  private final Executor executor;
 
   /// @param executor may block on the disk
   public JoinPage(
@@ -51,7 +51,7 @@ public final class JoinPage {
     this.secret = secret;
     this.joinSecret = joinSecret;
     this.clock = clock;
-    this.admission = BlockingHandlers.on(executor, this::respond);
+    this.executor = executor;
   }
 
   /// Call this when the cluster has got another authority.
@@ -68,13 +68,13 @@ public final class JoinPage {
     try {
       return switch (server.request().method()) {
         case "GET" -> CompletableFuture.completedFuture(introduction());
-        case "POST" -> {
-          admit(server);
-          yield admission.handle(server);
+        case "POST", "DELETE" -> {
+          Optional<JoinToken> token = admit(server);
+          yield BlockingHandlers.on(executor, same -> respond(same, token)).handle(server);
         }
         default ->
             throw new Refused(
-                405, "The method is not allowed here", Headers.of("Allow", "GET, POST"));
+                405, "The method is not allowed here", Headers.of("Allow", "GET, POST, DELETE"));
       };
     } catch (Refused refused) {
       return CompletableFuture.completedFuture(refused.response());
@@ -89,11 +89,14 @@ public final class JoinPage {
     return response;
   }
 
-  private void admit(ServerRequest server) {
+  /// @return empty for the join secret
+  private Optional<JoinToken> admit(ServerRequest server) {
     if (!server.isSecure()) {
       throw new Refused(403, "machines join only over TLS");
     }
-    if (!ProtocolGeneration.OWN.equals(server.request().headers().get(ProtocolGeneration.HEADER))) {
+    if (server.request().method().equals("POST")
+        && !ProtocolGeneration.OWN.equals(
+            server.request().headers().get(ProtocolGeneration.HEADER))) {
       throw new Refused(
           403,
           "the cluster speaks protocol generation %s, and this machine another one: install the cluster's release here"
@@ -102,13 +105,15 @@ public final class JoinPage {
     String given = server.request().headers().getOr("Authorization", "");
     X509Certificate own = authority.certificate();
     if (given.startsWith(JoinToken.SCHEME)) {
-      check(given.substring(JoinToken.SCHEME.length()));
-    } else if (joinSecret.filter(known -> known.accepts(given, own)).isEmpty()) {
+      return Optional.of(check(given.substring(JoinToken.SCHEME.length())));
+    }
+    if (joinSecret.filter(known -> known.accepts(given, own)).isEmpty()) {
       throw new Refused(403, "the request has neither a join token nor the join secret");
     }
+    return Optional.empty();
   }
 
-  private void check(String text) {
+  private JoinToken check(String text) {
     JoinToken token;
     try {
       token = JoinToken.parse(text);
@@ -127,17 +132,31 @@ public final class JoinPage {
           "the token expired at %s: get a new one with martlet cluster invite"
               .formatted(token.expiry()));
     }
+    return token;
   }
 
-  private Response respond(ServerRequest server) {
+  private Response respond(ServerRequest server, Optional<JoinToken> token) {
+    OpenTokens open = new OpenTokens(home);
     try {
+      if (token.isPresent() && !open.contains(token.get())) {
+        return Response.text(
+            410,
+            "the token has been withdrawn, as happens after a command that has it as an argument:"
+                + " get a new one with martlet cluster invite");
+      }
+      if (server.request().method().equals("DELETE")) {
+        open.withdraw(token.orElseThrow(() -> new Refused(400, "only a token can be withdrawn")));
+        return Response.empty(204);
+      }
       byte[] json = JoinResponse.from(home).toJson();
       LOG.info(
           "gave the cluster's secrets to {}, which joins", server.remoteAddress().getHostString());
       return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(json));
+    } catch (Refused refused) {
+      return refused.response();
     } catch (IOException e) {
       LOG.error("cannot admit a machine: {}", Failures.inWords(e));
-      return Response.text(500, "it cannot read its own files: " + Failures.inWords(e));
+      return Response.text(500, "it cannot use its own files: " + Failures.inWords(e));
     }
   }
 }

@@ -1,42 +1,55 @@
 package org.martlet.control.admission;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ClusterSecret;
 
-/// Admits machines to one cluster until it expires. It is stored nowhere, so every machine of the
-/// cluster accepts it.
+/// Admits machines to one cluster until it expires or is withdrawn. Only the machine that has
+/// issued it knows whether it is withdrawn ([OpenTokens]), so the token names that machine.
 ///
-/// - Shape: `mjt1_`, then in Base64 for URLs: the authority's [Fingerprint], the expiry in seconds
-///   (8 bytes), an HMAC of both with a key that serves no other purpose, and a CRC-32 that tells a
-///   slip in copying from a token of another cluster.
+/// - Shape: `docs/internals/protocol/joining.md`. Its CRC-32 tells a slip in copying from a token of
+///   another cluster.
 public final class JoinToken implements Credential {
   static final String SCHEME = "Join-Token ";
 
   private static final String PREFIX = "mjt1_";
   private static final String PURPOSE = "join token";
-  private static final int CLAIM_BYTES = Fingerprint.BYTES + Long.BYTES;
+  private static final int ID_AT = Fingerprint.BYTES + Long.BYTES;
+  private static final int ISSUER_AT = ID_AT + Long.BYTES;
   private static final int MAC_BYTES = 32;
-  private static final int CHECKED_BYTES = CLAIM_BYTES + MAC_BYTES;
-  private static final int BYTES = CHECKED_BYTES + Integer.BYTES;
-  private static final int LENGTH = PREFIX.length() + BYTES / 3 * 4;
-  private static final Pattern FORM = Pattern.compile(PREFIX + "[A-Za-z0-9_-]*");
+  private static final int TAIL_BYTES = MAC_BYTES + Integer.BYTES;
+  private static final Pattern FORM = Pattern.compile(PREFIX + "([A-Za-z0-9_-]{4}){23,120}");
 
   private final byte[] bytes;
+  private final int macAt;
+  private final Endpoint issuer;
 
   private JoinToken(byte[] bytes) {
     this.bytes = bytes;
+    this.macAt = bytes.length - TAIL_BYTES;
+    this.issuer = Endpoint.parse(new String(bytes, ISSUER_AT, macAt - ISSUER_AT, UTF_8).strip());
   }
 
-  public static JoinToken issue(X509Certificate authority, ClusterSecret secret, Instant expiry) {
-    ByteBuffer token = ByteBuffer.allocate(BYTES);
+  /// @param id tells it from the issuer's other tokens
+  static JoinToken issue(
+      X509Certificate authority, ClusterSecret secret, Instant expiry, long id, Endpoint issuer) {
+    byte[] address = issuer.toString().getBytes(UTF_8);
+    // Spaces fill the last group of Base64, whose spare bits the checksum would not cover.
+    ByteBuffer token =
+        ByteBuffer.allocate(Math.ceilDiv(ISSUER_AT + address.length + TAIL_BYTES, 3) * 3);
+    Arrays.fill(token.array(), (byte) ' ');
     token.put(Fingerprint.of(authority).bytes()).putLong(expiry.getEpochSecond());
-    token.put(secret.sign(PURPOSE, Arrays.copyOf(token.array(), CLAIM_BYTES)));
+    token.putLong(id).put(address).position(token.limit() - TAIL_BYTES);
+    token.put(secret.sign(PURPOSE, Arrays.copyOf(token.array(), token.position())));
     return new JoinToken(token.putInt(checksum(token.array())).array());
   }
 
@@ -48,23 +61,19 @@ public final class JoinToken implements Credential {
           "this is not a join token: one begins with %s, and martlet cluster invite prints it"
               .formatted(PREFIX));
     }
-    if (text.length() != LENGTH) {
-      throw new IllegalArgumentException(
-          "the join token has %d characters instead of %d: copy it again"
-              .formatted(text.length(), LENGTH));
-    }
     if (FORM.matcher(text).matches()) {
       byte[] bytes = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
-      if (ByteBuffer.wrap(bytes).getInt(CHECKED_BYTES) == checksum(bytes)) {
+      if (ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) == checksum(bytes)) {
         return new JoinToken(bytes);
       }
     }
-    throw new IllegalArgumentException("the join token has a wrong character: copy it again");
+    throw new IllegalArgumentException(
+        "the join token has a wrong or missing character: copy it again");
   }
 
   private static int checksum(byte[] token) {
     CRC32 crc = new CRC32();
-    crc.update(token, 0, CHECKED_BYTES);
+    crc.update(token, 0, token.length - Integer.BYTES);
     return (int) crc.getValue();
   }
 
@@ -80,9 +89,16 @@ public final class JoinToken implements Credential {
 
   boolean isSignedWith(ClusterSecret secret) {
     return secret.signed(
-        PURPOSE,
-        Arrays.copyOf(bytes, CLAIM_BYTES),
-        Arrays.copyOfRange(bytes, CLAIM_BYTES, CHECKED_BYTES));
+        PURPOSE, Arrays.copyOf(bytes, macAt), Arrays.copyOfRange(bytes, macAt, macAt + MAC_BYTES));
+  }
+
+  /// The storage port of the machine that has issued it.
+  public Endpoint issuer() {
+    return issuer;
+  }
+
+  String id() {
+    return HexFormat.of().formatHex(bytes, ID_AT, ISSUER_AT);
   }
 
   /// The first moment at which it is refused.

@@ -181,6 +181,11 @@ public final class Home {
     return root.resolve("first-key-due");
   }
 
+  /// Has the operator's first password if there was no terminal to show it. No copy gets it.
+  public Path firstPassword() {
+    return root.resolve("first-password");
+  }
+
   /// @throws UserMistake if there is none, or the file cannot be used
   public Machine machine() {
     try {

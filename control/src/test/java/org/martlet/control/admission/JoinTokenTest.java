@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.http.Endpoint;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.tls.NewCertificate;
 import org.martlet.common.tls.TestAuthority;
@@ -23,9 +24,11 @@ class JoinTokenTest {
   private static final byte[] SECRET = "the secret of the cluster".getBytes(UTF_8);
   private static final byte[] NEXT = "the next secret of the cluster".getBytes(UTF_8);
 
+  private static final Endpoint ISSUER = new Endpoint("fd00::11", 6200);
+
   private final X509Certificate authority = authority();
   private final ClusterSecret secret = new ClusterSecret(SECRET);
-  private final String text = JoinToken.issue(authority, secret, EXPIRY).reveal();
+  private final String text = JoinToken.issue(authority, secret, EXPIRY, 7, ISSUER).reveal();
 
   private static X509Certificate authority() {
     return NewCertificate.authority("a", TestAuthority.valid(-1, 1)).certificate();
@@ -35,6 +38,7 @@ class JoinTokenTest {
   void namesItsAuthorityAndItsExpiryAndShowsItselfInNoLog() {
     JoinToken token = JoinToken.parse(" " + text + "\r\n");
     assertThat(token.expiry()).isEqualTo(EXPIRY);
+    assertThat(token.issuer()).isEqualTo(ISSUER);
     assertThat(token.isOf(authority)).isTrue();
     assertThat(token.isOf(authority())).isFalse();
     assertThat(token).hasToString("(hidden)");

@@ -84,11 +84,10 @@ final class MachineCluster extends Cluster<ChaosMachine> {
             "MARTLET_SECRET_KEY",
             KEY),
         "serve");
-    String join = first.invitation();
     backend = new Backend(first.clusterFile(), first.rings());
     await(List.of(first), () -> whyNotReady(first));
     for (ChaosMachine other : machines().subList(1, size())) {
-      other.begin(join + " --serve" + other.options());
+      other.begin(first.invitation() + " --serve" + other.options());
     }
     credentials = createUser(first);
     awaitReady(machines());

@@ -47,9 +47,8 @@ public class Cluster<M extends Machine> implements AutoCloseable {
   ///
   /// @param options of `cluster apply`
   public void grow(String... options) {
-    String join = machine(1).invitation();
     List<M> others = machines.subList(1, machines.size());
-    others.forEach(other -> other.begin(join + " --serve" + other.options()));
+    others.forEach(other -> other.begin(machine(1).invitation() + " --serve" + other.options()));
     others.forEach(Machine::awaitReady);
     apply(options);
   }

@@ -198,7 +198,7 @@ public class Machine implements AutoCloseable {
     return setUp("cluster init --accept-plain");
   }
 
-  /// The command with which another machine joins through this one.
+  /// The command with which one other machine joins through this one.
   public String invitation() {
     return must("cluster invite").replaceFirst("(?s).*martlet (cluster join \\S+ \\S+).*", "$1");
   }

@@ -80,8 +80,8 @@ class HealthIT {
     Matcher key = KEY.matcher(operator.type("s1", "martlet cluster init"));
     assertThat(key.find()).as("init shows the operator's key").isTrue();
     assertThat(on("s1", "may_stop")).contains("Requests fail whenever 10.0.0.11 stops", "exit 3");
-    operator.type("s2", "martlet cluster join 10.0.0.11 TOKEN");
-    operator.type("s3", "martlet cluster join 10.0.0.11 TOKEN");
+    operator.type("s2", "martlet cluster join 10.0.0.11");
+    operator.type("s3", "martlet cluster join 10.0.0.11");
     operator.type("s1", "martlet cluster apply --yes --erasure 4+2 --default");
     assertThat(on("s1", "may_stop --wait --json")).contains("\"may_stop\" : true", "exit 0");
     return key.group(1);

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import org.martlet.e2e.MartletProcess;
 
 /// Types the commands of the handbook on machines, and checks what they print. For `TOKEN`, it
-/// pastes the join token that it has seen last.
+/// pastes the join token that it has seen last. It has no terminal, so it gives `join` that token
+/// on standard input, and reads the first password from its file.
 final class Operator {
   private static final Pattern JOIN_TOKEN = Pattern.compile("mjt1_\\S+");
 
@@ -54,7 +55,7 @@ final class Operator {
     // In the checkout, commands would find the cluster that a `./martlet up` has left there.
     Path directory = block.inCheckout() ? MartletProcess.home() : Path.of("/root");
     MartletProcess.Finished finished =
-        machines.run(machine, directory, block.commands().replaceAll("\\bTOKEN\\b", token));
+        machines.run(machine, directory, withoutTerminal(block.commands()));
     JOIN_TOKEN.matcher(finished.output()).results().forEach(found -> token = found.group());
     Files.writeString(
         transcript,
@@ -76,6 +77,13 @@ final class Operator {
         .as(() -> where + complaints(machine))
         .isEmpty();
     return finished.output();
+  }
+
+  private String withoutTerminal(String commands) {
+    return commands
+        .replaceAll("(?m)^martlet cluster init$", "$0\ncat /var/lib/martlet/first-password")
+        .replaceAll("(?m)^martlet cluster join \\S+$", "$0 --token-file - <<<TOKEN")
+        .replaceAll("\\bTOKEN\\b", token);
   }
 
   private String complaints(String machine) {

@@ -37,8 +37,7 @@ class RestoreIT extends RestoreCase {
     Files.move(oldHome, a.home());
     Machine.start(List.of(a));
     assertThat(a.log()).contains("is older than its disks");
-    String join = a.invitation();
-    List.of(b, c).forEach(host -> host.begin(join + " --serve" + host.options()));
+    List.of(b, c).forEach(host -> host.begin(a.invitation() + " --serve" + host.options()));
     cluster.machines().forEach(Machine::awaitReady);
     assertLedger(a);
     cluster.awaitVotes();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigRole;
 import org.martlet.common.http.Endpoint;
@@ -58,7 +59,7 @@ final class Founding {
     member.check(network);
     home.makeDirectories();
     if (member.unit().isEmpty()) {
-      // Not for a unit: the key would be in the journal.
+      // With a unit, this command creates the operator itself, and can show the password.
       home.write(home.firstKeyDue(), "");
     }
     Setup.found(home, network, member.options().zone(), member.disks());
@@ -137,11 +138,11 @@ final class Founding {
     }
     Invitation invitation =
         Invitation.of(home, InstantSource.system().instant().plus(Invitation.USUAL));
-    member.say(invitation.heading() + "\n\n  " + invitation.command() + "\n");
+    member.say(invitation.forManyMachines());
     member.say("When all machines have joined, run this on any of them: martlet cluster apply");
   }
 
-  private void operator() {
+  private void operator() throws IOException {
     try (UserApi api = UserApi.asCluster(home.clusterFile())) {
       if (api.hasUser(OPERATOR)) {
         member.say(
@@ -150,14 +151,15 @@ final class Founding {
       } else {
         String key =
             api.createUser(OPERATOR, List.of(".admin", ".reseller_admin"), Optional.empty());
-        member.say(
+        String text =
             """
             Sign in to the console as this operator. Save the password, which is shown only once:
 
               user        %s
               key         %s
             """
-                .formatted(OPERATOR, key));
+                .formatted(OPERATOR, key);
+        member.say(TerminalSecrets.firstPassword(home, OPERATOR, text));
       }
     } catch (UserApi.Refused e) {
       throw new UserMistake(

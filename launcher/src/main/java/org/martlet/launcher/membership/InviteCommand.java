@@ -23,8 +23,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Print the command with which new machines join.",
-      "Run it on any machine of the cluster. Until the token expires, whoever has it and reaches"
-          + " a storage port gets the cluster's secrets."
+      "Run it on any machine of the cluster. Whoever has the token and reaches this machine's"
+          + " storage port gets the cluster's secrets. The token ends when it expires, or with the"
+          + " first command that has it as an argument."
     })
 public final class InviteCommand implements Callable<Integer> {
   private static final Duration LONGEST = Duration.ofDays(7);
@@ -58,9 +59,9 @@ public final class InviteCommand implements Callable<Integer> {
         err.println(invitation.heading());
         err.flush();
       }
-      spec.commandLine().getOut().println(json ? invitation.json() : invitation.command());
+      spec.commandLine().getOut().println(json ? invitation.json() : invitation.forOneMachine());
       if (!home.isServed()) {
-        err.println("This machine's server does not run: start it, or join at another address.");
+        err.println("This machine's server does not run: start it, or invite on another machine.");
       }
       return 0;
     } catch (IOException e) {

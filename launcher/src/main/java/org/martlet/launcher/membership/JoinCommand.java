@@ -1,14 +1,18 @@
 package org.martlet.launcher.membership;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.cli.user.GivenFile;
 import org.martlet.common.http.Endpoint;
 import org.martlet.control.admission.Credential;
+import org.martlet.control.admission.JoinClient;
 import org.martlet.control.admission.JoinSecret;
 import org.martlet.control.admission.JoinToken;
 import org.martlet.control.operator.Pause;
@@ -46,13 +50,15 @@ public final class JoinCommand extends MemberCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "TOKEN",
-      description = "From martlet cluster init or invite.")
+      description =
+          "From martlet cluster init or invite. Other users can see arguments, so the token ends"
+              + " with this command. Leave it out to be asked for it.")
   private @Nullable String token;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = "A file with the token; - for standard input. Other users can see arguments.")
+      description = "A file with the token; - for standard input.")
   private @Nullable String tokenFile;
 
   @Override
@@ -63,13 +69,37 @@ public final class JoinCommand extends MemberCommand {
     boolean isNew = !member.home().exists();
     if (isNew) {
       Credential credential =
-          given.<Credential>map(one -> one).or(() -> secret).orElseThrow(JoinCommand::noToken);
+          given
+              .<Credential>map(one -> one)
+              .or(() -> secret)
+              .or(() -> TerminalSecrets.ask("Join token: ").map(JoinCommand::parse))
+              .orElseThrow(JoinCommand::noToken);
       enter(member, joining, members, credential);
     } else {
       joining.resume(given);
     }
     joining.setUp(isNew || member.options().serve());
     return joining::finish;
+  }
+
+  /// Withdraws a token that other users could see in the process list, in either place.
+  @Override
+  void afterSetUp(PrintWriter out) {
+    String text = JoinToken.resembles(addresses) ? addresses : String.valueOf(token);
+    JoinToken seen;
+    try {
+      seen = JoinToken.parse(text);
+    } catch (IllegalArgumentException noToken) {
+      return;
+    }
+    if (seen.expiry().isAfter(Instant.now())) {
+      out.println(
+          JoinClient.withdraw(seen)
+              .map(why -> "The token was an argument, and could not be withdrawn at " + why)
+              .orElse(
+                  "The token was an argument, so it has ended; martlet cluster invite makes another."));
+      out.flush();
+    }
   }
 
   private static void enter(
@@ -103,13 +133,16 @@ public final class JoinCommand extends MemberCommand {
     if (token != null && tokenFile != null) {
       throw new UserMistake("give TOKEN or --token-file, not both");
     }
+    return Optional.ofNullable(
+            tokenFile == null
+                ? token
+                : GivenFile.text(tokenFile, "cannot read the file of --token-file", MAX_FILE_BYTES))
+        .map(JoinCommand::parse);
+  }
+
+  private static JoinToken parse(String text) {
     try {
-      return Optional.ofNullable(
-              tokenFile == null
-                  ? token
-                  : GivenFile.text(
-                      tokenFile, "cannot read the file of --token-file", MAX_FILE_BYTES))
-          .map(JoinToken::parse);
+      return JoinToken.parse(text);
     } catch (IllegalArgumentException e) {
       throw new UserMistake(String.valueOf(e.getMessage()), e);
     }
@@ -117,7 +150,7 @@ public final class JoinCommand extends MemberCommand {
 
   private static UserMistake noToken() {
     return new UserMistake(
-        "the token is missing: martlet cluster invite, on a machine of the cluster, prints the"
-            + " whole command");
+        "the token is missing: martlet cluster invite, on a machine of the cluster, prints one."
+            + " Without a terminal, give it with --token-file");
   }
 }

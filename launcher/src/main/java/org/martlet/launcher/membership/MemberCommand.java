@@ -50,19 +50,28 @@ abstract class MemberCommand implements Callable<Integer> {
     return List.of();
   }
 
+  /// Runs when the set-up has ended, whether it has succeeded or not.
+  void afterSetUp(PrintWriter out) {}
+
   @Override
   public final Integer call() {
     Logging.quiet();
     PrintWriter out = spec.commandLine().getOut();
-    Optional<JoinSecret> secret = JoinSecret.in(System.getenv());
     try {
-      List<Path> named =
-          DiskPatterns.expand(Stream.concat(moreDisks().stream(), disks.stream()).toList());
-      if (options.serve()) {
-        requireNonNull(server).get().checkVariables();
+      NewMember member;
+      Finish finish;
+      try {
+        Optional<JoinSecret> secret = JoinSecret.in(System.getenv());
+        List<Path> named =
+            DiskPatterns.expand(Stream.concat(moreDisks().stream(), disks.stream()).toList());
+        if (options.serve()) {
+          requireNonNull(server).get().checkVariables();
+        }
+        member = NewMember.of(named, options, out);
+        finish = setUp(member, secret);
+      } finally {
+        afterSetUp(out);
       }
-      NewMember member = NewMember.of(named, options, out);
-      Finish finish = setUp(member, secret);
       options.fast().applyTo(member.home());
       if (options.serve()) {
         requireNonNull(server).get().run(member.home(), verbose, out);

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.martlet.cli.declare.Buckets;
@@ -44,7 +43,7 @@ final class FirstUserWork implements AutoCloseable {
   private final Home home;
   private final Supplier<UserApi> apis;
   private final Function<String, Optional<Signing>> keys;
-  private final Consumer<KeyPair> show;
+  private final KeyDelivery delivery;
   private final CountDownLatch welcomed = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().daemon().name("first-user").unstarted(this::run);
@@ -61,19 +60,24 @@ final class FirstUserWork implements AutoCloseable {
   private boolean hasKey;
   private Optional<KeyPair> random = Optional.empty();
 
+  /// Hands a random key over to the operator.
+  interface KeyDelivery {
+    /// Runs before the server is ready, and returns what to do after [FirstUserWork#welcomed].
+    Runnable prepare(KeyPair key) throws IOException;
+  }
+
   /// @param keys finds a stored key by its id
-  /// @param show gets a random key, after [#welcomed]
   FirstUserWork(
       FirstUser user,
       Home home,
       Supplier<UserApi> apis,
       Function<String, Optional<Signing>> keys,
-      Consumer<KeyPair> show) {
+      KeyDelivery delivery) {
     this.apis = apis;
     this.user = user;
     this.home = home;
     this.keys = keys;
-    this.show = show;
+    this.delivery = delivery;
   }
 
   void start() {
@@ -129,11 +133,13 @@ final class FirstUserWork implements AutoCloseable {
       storePatiently();
       LOG.info("{} has its key and buckets", user.login());
       refusal = Optional.empty();
+      Runnable show = random.isPresent() ? delivery.prepare(random.get()) : () -> {};
       done = true;
       welcomed.await();
-      random.ifPresent(show);
+      show.run();
       Files.deleteIfExists(home.firstKeyDue());
     } catch (IOException e) {
+      done = true;
       LOG.error("the next start will replace the first key: {}", Failures.inWords(e));
     } catch (InterruptedException e) {
       LOG.debug("stopped before the first user was set up", e);

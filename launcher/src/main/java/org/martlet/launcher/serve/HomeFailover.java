@@ -134,9 +134,18 @@ final class HomeFailover {
   }
 
   /// Whether the object server has found that a write to a disk does not return; does not block.
-  static boolean hangs(Context context, MachineDisk disk) {
-    var states = context.runtime().metrics().registry().find("martlet.object.device.state");
-    return states.tags("device", disk.name(), "state", "hung").gauges().stream()
+  private static boolean hangs(Context context, MachineDisk disk) {
+    return isIn(context, disk, "hung");
+  }
+
+  /// Whether the object server has a disk in one of these states; does not block.
+  static boolean isIn(Context context, MachineDisk disk, String... states) {
+    var gauges = context.runtime().metrics().registry().find("martlet.object.device.state");
+    return gauges
+        .tag("device", disk.name())
+        .tag("state", Set.of(states)::contains)
+        .gauges()
+        .stream()
         .anyMatch(state -> state.value() > 0);
   }
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigFiles;
@@ -89,7 +90,7 @@ public final class MachineServer {
   /// Serves until the process is told to stop. Never returns.
   ///
   /// @param home must exist
-  /// @param out for the addresses, and a key that is shown once
+  /// @param out for the addresses, and a first key or the name of its file
   /// @throws UserMistake if it cannot start because of a problem that the user can fix
   public void run(Home home, VerboseOption verbose, PrintWriter out) {
     Logging.toStandardOutput();
@@ -266,7 +267,11 @@ public final class MachineServer {
     Home home = context.home();
     Chores chores = context.runtime().clock().chores();
     Home linked = linked(home, link);
-    HomeKeeper keeper = HomeKeeper.start(home, chores, disk -> HomeFailover.hangs(context, disk));
+    HomeKeeper keeper =
+        HomeKeeper.start(
+            home,
+            chores,
+            disk -> HomeFailover.isIn(context, disk, "hung", "offline", "closed", "refused"));
     context.running().add("copies of the home", keeper);
     link.ifPresent(disk -> HomeFailover.start(context, disk, keeper));
     context.running().add("records on the disks", RecordKeeper.start(home, chores));
@@ -302,7 +307,11 @@ public final class MachineServer {
             home,
             () -> UserApi.ofOwnProxy(proxy.proxy().api(), context.cluster().secret()),
             proxy.proxy().accessKeys()::find,
-            key -> print(out, ServeBanner.firstKey(user, key, url)));
+            key -> {
+              String text = ServeBanner.firstKey(user, key, url);
+              String shown = TerminalSecrets.firstPassword(home, user.login(), text);
+              return () -> print(out, shown + "\n");
+            });
     context.running().add("first user", work).start();
     begun.complete(work);
     context.runtime().readiness().add(home.isAlone() ? work::whyNotReady : work::whyMemberNotReady);

@@ -81,13 +81,12 @@ final class ServeBanner {
 
   static String firstKey(FirstUser user, KeyPair key, String url) {
     return """
-    Save this access key, which is shown only once.
+    Save this access key: the server does not show it again.
     Sign in to the console as %s, with the secret key as the password.
 
       export AWS_ACCESS_KEY_ID=%s
       export AWS_SECRET_ACCESS_KEY=%s
       aws --endpoint-url %s s3 ls
-
     """
         .formatted(user.login(), key.id(), key.secret(), url);
   }

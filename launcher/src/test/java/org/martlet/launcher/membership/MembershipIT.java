@@ -85,7 +85,8 @@ class MembershipIT {
 
   @Test
   void initCanBeRepeatedAndCompletesWhatAnInterruptedOneHasLeft() throws IOException {
-    assertThat(init()).contains("martlet serve --home", "cluster join 127.0.2.21:1200 mjt1_");
+    assertThat(init())
+        .contains("martlet serve --home", "cluster join 127.0.2.21:1200\n", "  mjt1_");
     Machine first = home.machine();
     String cluster = Files.readString(home.clusterFile());
     String certificate = Files.readString(home.certificate().certificate());

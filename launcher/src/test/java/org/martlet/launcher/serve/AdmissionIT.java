@@ -44,6 +44,7 @@ import org.martlet.control.admission.JoinPage;
 import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinSecret;
 import org.martlet.control.admission.JoinToken;
+import org.martlet.control.admission.OpenTokens;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.machine.Home;
 import org.martlet.control.machine.HomeEncryption;
@@ -73,7 +74,7 @@ class AdmissionIT {
     open.add(loops);
     ours = Founded.in(work.resolve("ours"), "10.0.0.11", REAL);
     theirs = Founded.in(work.resolve("theirs"), "10.0.0.11", REAL);
-    token = JoinToken.issue(Authority.of(ours).certificate(), secret(ours), EXPIRY);
+    token = new OpenTokens(ours).issue(EXPIRY);
   }
 
   @BeforeEach
@@ -178,8 +179,11 @@ class AdmissionIT {
   }
 
   @Test
-  void knowingTheAuthorityIsNotEnoughToMakeAToken() throws IOException {
-    JoinToken made = JoinToken.issue(Authority.of(ours).certificate(), secret(theirs), EXPIRY);
+  void knowingTheAuthorityIsNotEnoughToMakeAToken(@TempDir Path work) throws IOException {
+    Home forger = Founded.in(work, "127.0.0.1", REAL);
+    forger.write(forger.authority(), Files.readString(ours.authority()));
+    forger.write(Authority.keyFile(forger), Files.readString(Authority.keyFile(ours)));
+    JoinToken made = new OpenTokens(forger).issue(EXPIRY);
     assertThat(denial(member(ours, Optional.of(SHARED)).ask(made))).contains("present secret");
   }
 

@@ -69,7 +69,7 @@ class RestartsPropertyIT {
             machine.home(),
             () -> UserApi.asCluster(machine.home().clusterFile()),
             machine.keys()::find,
-            key -> {});
+            key -> () -> {});
     work.start();
     return work;
   }
@@ -92,7 +92,7 @@ class RestartsPropertyIT {
             machine.home(),
             () -> UserApi.asCluster(machine.home().clusterFile()),
             machine.keys()::find,
-            shown::complete)) {
+            key -> () -> shown.complete(key))) {
       work.start();
       work.welcomed();
       Waiting.await("the first key", () -> Files.notExists(machine.home().firstKeyDue()));
@@ -199,7 +199,7 @@ class RestartsPropertyIT {
               }
               return machine.keys().find(id);
             },
-            key -> {})) {
+            key -> () -> {})) {
       work.start();
       Waiting.await("the second lookup", () -> lookups.get() == 2);
 
