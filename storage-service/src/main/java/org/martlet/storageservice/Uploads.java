@@ -1,5 +1,6 @@
 package org.martlet.storageservice;
 
+import org.martlet.common.protocol.LedgerMark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -239,6 +240,10 @@ public final class Uploads {
     caller.concerns(container.policy());
     Caller inner = new FollowUp(caller);
     Timestamp deadline = ManifestWrite.deadline(clock.next());
+    String etag = etag(List.copyOf(etags.values()));
+    if (reserveParts(inner, upload).isEmpty()) {
+      return earlier(caller, upload, etag).orElseThrow(EndedUploadFailure::new);
+    }
     int last = Collections.max(etags.keySet());
     Predicate<UploadedPart> isLargeEnough = part -> part.size() >= least || part.number() == last;
     Map<Integer, UploadParts.Recorded> found =
@@ -259,20 +264,27 @@ public final class Uploads {
       entries.add(entry(upload, recorded));
       size += part.size();
     }
-    Headers attributes = ofWhole(upload, found.values(), size);
+    Headers attributes = ofWhole(upload, found.values(), size, deadline);
     summary.apply(listed).forEach(attributes::set);
-    attributes.set(BackendHeaders.COMMIT_BY, deadline.internal());
-    String etag = etag(List.copyOf(etags.values()));
     NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);
     Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);
     forget(inner, upload);
     return completion;
   }
 
+  private Optional<Timestamp> reserveParts(Caller inner, OpenUpload upload)
+      throws InterruptedException {
+    return objects.reserveParts(
+        inner,
+        upload.token().text(),
+        LedgerMark.in(upload.attributes()),
+        () -> read(inner, upload.path(), upload.token(), RECORD.withoutKeys()).isPresent());
+  }
+
   private static Headers ofWhole(
-      OpenUpload upload, Collection<UploadParts.Recorded> found, long size) {
+      OpenUpload upload, Collection<UploadParts.Recorded> found, long size, Timestamp deadline) {
     Headers attributes = upload.attributes().set(Attributes.UPLOAD_ID, upload.token().text());
-    attributes.set(Attributes.LISTED_SIZE, size);
+    attributes.set(Attributes.LISTED_SIZE, size).set(BackendHeaders.COMMIT_BY, deadline.internal());
     if (upload.hasLedger()) {
       List<String> names = found.stream().map(UploadParts.Recorded::name).toList();
       attributes.set(Attributes.UPLOAD_PARTS, PartList.of(names).text());
@@ -292,6 +304,7 @@ public final class Uploads {
       LargeObjects.Writer writer)
       throws InterruptedException {
     Caller inner = new FollowUp(caller);
+    Timestamp deadline = reserveParts(inner, upload).orElseThrow(EndedUploadFailure::new);
     Collection<UploadParts.Recorded> found =
         new TreeMap<>(parts.find(inner, upload, etags, any -> true)).values();
     if (found.size() < etags.size()) {
@@ -301,7 +314,7 @@ public final class Uploads {
     long size = entries.stream().mapToLong(ManifestEntry::length).sum();
     LargeObjects.write(
         new Manifest(entries, size, etag),
-        upload.newObject(ofWhole(upload, found, size), Optional.empty()),
+        upload.newObject(ofWhole(upload, found, size, deadline), Optional.empty()),
         writer);
     forget(inner, upload);
   }
@@ -314,14 +327,19 @@ public final class Uploads {
       Stored stored = large.write(new FollowUp(caller), upload.path(), manifest, object);
       return new Completion.Done(manifest.etag(), manifest.size(), stored);
     } catch (Failure failure) {
-      if (failure.kind() == Failure.Kind.CONDITION
-          && finished(caller, upload.path(), upload.token().text())
-              .filter(found -> found.etag().equals(manifest.etag()))
-              .isPresent()) {
-        return new Completion.Earlier();
+      if (failure.kind() != Failure.Kind.CONDITION) {
+        throw failure;
       }
-      throw failure;
+      return earlier(caller, upload, manifest.etag()).orElseThrow(() -> failure);
     }
+  }
+
+  /// Present if another request has made the object with this ETag from the upload.
+  private Optional<Completion> earlier(Caller caller, OpenUpload upload, String etag)
+      throws InterruptedException {
+    return finished(caller, upload.path(), upload.token().text())
+        .filter(found -> found.etag().equals(etag))
+        .map(_ -> new Completion.Earlier());
   }
 
   private static ManifestEntry entry(OpenUpload upload, UploadParts.Recorded recorded) {

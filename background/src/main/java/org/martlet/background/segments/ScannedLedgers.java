@@ -1,5 +1,8 @@
 package org.martlet.background.segments;
 
+import org.martlet.common.runtime.TimestampSource;
+import org.martlet.common.model.Timestamp;
+import org.martlet.clusterclient.parts.CopyStamps;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.time.InstantSource;
@@ -37,11 +40,15 @@ final class ScannedLedgers {
   private final Ledgers ledgers;
   private final InstantSource clock;
 
+  /// A manifest that was announced before this moment is stored before the scan begins, or never.
+  private final Timestamp settledBefore;
+
   ScannedLedgers(Backends backends, Majorities cluster, InstantSource clock) {
     this.backends = backends;
     this.cluster = cluster;
     this.ledgers = backends.ledgers(clock);
     this.clock = clock;
+    this.settledBefore = Timestamp.of(clock.instant().minus(PartRelease.LONGEST_WRITE));
   }
 
   /// @param parts the container
@@ -61,10 +68,25 @@ final class ScannedLedgers {
 
   private record Seen(LedgerMark mark, Ledger ledger) {}
 
-  /// Whether the ledger names a record that exists or is on its way, whatever listings show.
+  /// Whether a record that uses the upload exists or is on its way, whatever listings show.
   boolean isInUse(Upload upload) throws ReplicaFault {
     Optional<Seen> seen = look(upload);
-    return seen.isPresent() && isInUse(seen.get());
+    return (seen.isPresent() && (isInUse(seen.get()) || mayHideWriter(seen.get())))
+        || stamp(upload.id).isAfter(settledBefore);
+  }
+
+  /// @param subject see [CopyStamps#renew]
+  Timestamp stamp(String subject) throws ReplicaFault {
+    CopyStamps stamps =
+        new CopyStamps(backends.paid(Majorities.REQUESTS), new TimestampSource(clock));
+    return Majorities.about(LedgerMark.stampOf(subject), () -> stamps.read(subject));
+  }
+
+  /// A ledger loses its holders when it is abandoned. Its clock is later than all their entries.
+  private boolean mayHideWriter(Seen seen) throws ReplicaFault {
+    var name = new Ledger.Name(LedgerMark.ledgerOf(seen.mark.upload()), seen.mark.policy());
+    return seen.ledger == Ledger.Final.ABANDONED
+        && cluster.agreed(name, VersionId.NULL).head().data().isAfter(settledBefore);
   }
 
   /// Closes the ledger, unless anything uses the upload or has entered meanwhile.
@@ -75,6 +97,9 @@ final class ScannedLedgers {
     Seen seen = look(upload).orElse(null);
     if (seen == null) {
       return true;
+    }
+    if (mayHideWriter(seen)) {
+      return false;
     }
     if (isInUse(seen) || hasPart(seen.mark, isReferenced)) {
       return seen.ledger == Ledger.Final.ABANDONED;

@@ -164,24 +164,18 @@ public final class SegmentScan {
   private boolean undisturbed(Reading reading) throws ReplicaFault {
     for (int i = 0; i < READINGS; i++) {
       Timestamp began = Timestamp.of(clock.instant());
-      Timestamp stamp = stamp();
+      Timestamp stamp = ledgers.stamp(account());
       if (!reading.run()) {
         return false;
       }
       // During a very long reading, a stamp can come and be reclaimed.
-      if (stamp.equals(stamp()) && began.isAfter(backends.cluster().reclaimedBefore())) {
+      if (stamp.equals(ledgers.stamp(account())) && began.isAfter(backends.cluster().reclaimedBefore())) {
         return true;
       }
     }
     throw new ReplicaFault(
         ReplicaFault.Kind.UNAVAILABLE,
         "large objects or symlinks were renamed or copied during each reading of the account");
-  }
-
-  private Timestamp stamp() throws ReplicaFault {
-    CopyStamps stamps =
-        new CopyStamps(backends.paid(Majorities.REQUESTS), new TimestampSource(clock));
-    return Majorities.about(ObjectPath.account(account()), () -> stamps.read(account()));
   }
 
   private boolean readAll() throws ReplicaFault {

@@ -22,6 +22,8 @@ import org.martlet.common.runtime.TimestampSource;
 /// stamp after it has copied one, and before anybody can delete the source for that. So a reading
 /// with the same stamp before and after it has met the source or the copy.
 ///
+/// An upload without an open ledger has a stamp, too. A proxy renews it before it writes a manifest.
+///
 /// - Shape: a stamp is the clock of a tombstone that no listing has, so it goes by itself.
 /// - Source: `docs/adr/0071-absence-is-weak-evidence.md`.
 /// - Threads: any; blocks.
@@ -36,22 +38,22 @@ public final class CopyStamps {
     this.timestamps = timestamps;
   }
 
-  /// @param account that of the segments or parts
-  public void renew(String account, String transactionId) throws InterruptedException, Refusal {
-    Target stamp = new Stamp(LedgerMark.stampOf(account), policy(), transactionId);
+  /// @param subject the account of the segments or parts, or the id of an upload
+  public void renew(String subject, String transactionId) throws InterruptedException, Refusal {
+    Target stamp = new Stamp(LedgerMark.stampOf(subject), policy(), transactionId);
     BackendAnswer answer =
         new PlainWriter(cluster, timestamps, ROUNDS)
             .begin(stamp, new DeviceCommand.Delete(Versioning.NEVER), Optional.empty())
             .send(Body::empty);
     answer.discard();
     if (!answer.isSuccess() && answer.status() != 404) {
-      throw Refusal.unavailable("no majority has noted the copy of a manifest or a link");
+      throw Refusal.unavailable("no majority has noted the write of a manifest or a link");
     }
   }
 
   /// Zero if there was no copy, or its stamp is reclaimed.
-  public Timestamp read(String account) throws InterruptedException, Refusal {
-    Ledger.Name name = new Ledger.Name(LedgerMark.stampOf(account), policy());
+  public Timestamp read(String subject) throws InterruptedException, Refusal {
+    Ledger.Name name = new Ledger.Name(LedgerMark.stampOf(subject), policy());
     return new AgreedHeads(cluster).read(name, VersionId.NULL, timestamps.next()).data();
   }
 

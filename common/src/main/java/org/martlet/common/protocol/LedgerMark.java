@@ -85,9 +85,9 @@ public record LedgerMark(String upload, int policy, ObjectPath parts) {
     return ObjectPath.object(ACCOUNT, "uploads", upload);
   }
 
-  /// The name of the tombstone that notes copies of references to an account's objects.
-  public static ObjectPath stampOf(String account) {
-    return ObjectPath.object(ACCOUNT, "copies", account);
+  /// The name of the tombstone that notes new references to an account or an upload.
+  public static ObjectPath stampOf(String subject) {
+    return ObjectPath.object(ACCOUNT, "copies", subject);
   }
 
   /// Ledgers and stamps are found by name. No listing has them.

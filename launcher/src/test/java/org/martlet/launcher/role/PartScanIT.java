@@ -152,39 +152,8 @@ class PartScanIT extends ScanCase {
     assertThat(there()).isEmpty();
   }
 
-  /// Runs the operator's command.
-  ///
-  /// @return its results and faults
   private List<Object> freeNow() throws Exception {
-    List<Object> results = new ArrayList<>();
-    var holds =
-        new WaitingParts.Holds() {
-          @Override
-          public void awaitGrace() {}
-
-          @Override
-          public PartHolds.State state(String id) {
-            return held;
-          }
-        };
-    var listener =
-        new WaitingParts.Listener() {
-          @Override
-          public void found(SegmentScan.Segment part) {}
-
-          @Override
-          public void removed(SegmentScan.Removed removed) {
-            results.add(removed);
-          }
-
-          @Override
-          public void failed(String owner, ReplicaFault fault) {
-            results.add(fault);
-          }
-        };
-    new WaitingParts(scanned, holds, 1, clock, listener)
-        .run(Set.of(upload.parts()), clock.instant(), true);
-    return results;
+    return freeNow(upload.parts(), held);
   }
 
   @Test
@@ -213,6 +182,7 @@ class PartScanIT extends ScanCase {
     complete();
     ledgers().change(mark(), ledger -> isAbandoned ? ledger.abandoning() : ledger);
     evade(this::rename);
+    ahead = Duration.ofMinutes(61);
     freeNow();
     assertThat(get(upload.path())).isEqualTo(BODY);
   }
@@ -245,6 +215,16 @@ class PartScanIT extends ScanCase {
     freeNow();
     assertThat(there()).hasSize(4);
     assertThat(ledgers().look(mark())).isInstanceOf(Ledger.Open.class);
+  }
+
+  @Test
+  void aManifestOnItsWayKeepsThePartsAlthoughTheLedgerHasLostTrackOfIt() throws Exception {
+    enter();
+    ledgers().change(mark(), Ledger::abandoning);
+    abort();
+    ahead = Duration.ofMinutes(50);
+    freeNow();
+    assertThat(there()).hasSize(4);
   }
 
   @Test
@@ -358,6 +338,7 @@ class PartScanIT extends ScanCase {
     rename("films/film", "segments/film");
     send("DELETE", path("films"), "");
     send("DELETE", "/" + account, "");
+    ahead = Duration.ofMinutes(61);
     freeNow();
     assertThat(there()).hasSize(1);
     assertThat(ledgers().look(mark())).isEqualTo(Ledger.Final.ABANDONED);
@@ -401,6 +382,7 @@ class PartScanIT extends ScanCase {
     complete();
     ledgers().change(mark(), Ledger::abandoning);
     List<ObjectPath> all = there();
+    ahead = Duration.ofMinutes(61);
     plant(
         new ObjectPath(upload.parts().account(), upload.parts().container(), "other/bytes/1"),
         3,
@@ -419,6 +401,7 @@ class PartScanIT extends ScanCase {
     ledgers().change(mark(), Ledger::abandoning);
     plant(upload.path(), 1, BODY);
     report("online", "low_space", "full");
+    ahead = Duration.ofMinutes(61);
     freeNow();
     assertThat(there()).hasSize(1);
   }

@@ -7,7 +7,13 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.martlet.background.segments.SegmentScan;
+import org.martlet.background.segments.WaitingParts;
+import org.martlet.clusterclient.parts.PartHolds;
+import org.martlet.common.peer.ReplicaFault;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -234,6 +240,41 @@ abstract class ScanCase extends CopyCase {
       assertThat(remover.status().errors()).as("%s", remover.status()).isZero();
       ahead = ahead.plus(HALF_A_DAY);
     }
+  }
+
+  /// Runs the operator's command.
+  ///
+  /// @return its results and faults
+  List<Object> freeNow(ObjectPath parts, PartHolds.State held) throws InterruptedException {
+    List<Object> results = new ArrayList<>();
+    var holds =
+        new WaitingParts.Holds() {
+          @Override
+          public void awaitGrace() {}
+
+          @Override
+          public PartHolds.State state(String id) {
+            return held;
+          }
+        };
+    var listener =
+        new WaitingParts.Listener() {
+          @Override
+          public void found(SegmentScan.Segment part) {}
+
+          @Override
+          public void removed(SegmentScan.Removed removed) {
+            results.add(removed);
+          }
+
+          @Override
+          public void failed(String owner, ReplicaFault fault) {
+            results.add(fault);
+          }
+        };
+    new WaitingParts(scanned, holds, 1, clock, listener)
+        .run(Set.of(parts), clock.instant(), true);
+    return results;
   }
 
   /// How many readings of the account have begun.

@@ -63,7 +63,7 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
       }
       return at;
     }
-    // A completion brings its deadline, which has begun before it has read its parts.
+    // A writer brings the deadline that has begun when it reserved the parts.
     ObjectTarget due =
         target.dueBy(
             BackendFields.timestamp(put.attributes(), BackendHeaders.COMMIT_BY)

@@ -1,5 +1,9 @@
 package org.martlet.storageservice.object;
 
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.storageservice.container.EndedUploadFailure;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,6 +31,8 @@ import org.martlet.storageservice.seal.Encryption;
 /// - Threads: the operation's own; blocks.
 public final class ObjectCopy implements AutoCloseable {
   private static final String TYPE = "Content-Type";
+  private static final Reading STORED =
+      Reading.content().newest().asStored(Reference.MANIFEST).asStored(Reference.SYMLINK);
 
   /// What a copy may take from its source besides the content and its type. It never takes the ACL,
   /// the lock or the storage class.
@@ -74,9 +80,7 @@ public final class ObjectCopy implements AutoCloseable {
   /// @param objects a layer below that of large objects
   public static ObjectCopy ofStored(Objects objects, Caller caller, ObjectPath from)
       throws InterruptedException {
-    Reading stored =
-        Reading.content().newest().asStored(Reference.MANIFEST).asStored(Reference.SYMLINK);
-    return new ObjectCopy(objects, caller, objects.read(caller, from, stored));
+    return new ObjectCopy(objects, caller, objects.read(caller, from, STORED));
   }
 
   public Found source() {
@@ -135,12 +139,26 @@ public final class ObjectCopy implements AutoCloseable {
   /// The copy as the same object in another place: with every stored attribute, tags, ACL and
   /// encryption. A plain object gets the default of that place, unless its content is in parts:
   /// they stay plain, and the object must not claim more.
-  public NewObject sameObject() {
+  public NewObject sameObject() throws InterruptedException {
     Headers attributes = attributes(name -> Attributes.kind(name).isStored());
     ObjectRegisters.keep(source.attributes(), attributes);
+    String upload = attributes.get(Attributes.UPLOAD_ID);
+    if (upload != null) {
+      Timestamp deadline =
+          objects
+              .reserveParts(caller, upload, LedgerMark.in(attributes), this::isSourceUnchanged)
+              .orElseThrow(EndedUploadFailure::new);
+      attributes.set(BackendHeaders.COMMIT_BY, deadline.internal());
+    }
     boolean keeps = source.isEncrypted() || Attributes.isMadeOfParts(attributes);
     return new NewObject(attributes, etag(), false)
         .encrypted(keeps ? source.encryption() : Encryption.BY_DEFAULT);
+  }
+
+  private boolean isSourceUnchanged() throws InterruptedException {
+    Found now = objects.read(caller, source.path(), STORED.withBody(false));
+    now.discard();
+    return now.attributes().getOr("ETag", "").equals(source.attributes().get("ETag"));
   }
 
   /// Refuses to bring only the manifest of a clear large object into another container with a

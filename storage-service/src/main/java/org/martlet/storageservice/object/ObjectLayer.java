@@ -1,5 +1,7 @@
 package org.martlet.storageservice.object;
 
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -41,5 +43,12 @@ public abstract class ObjectLayer implements Objects {
   @Override
   public void copiedReference(Caller caller, String account) throws InterruptedException {
     below.copiedReference(caller, account);
+  }
+
+  @Override
+  public Optional<Timestamp> reserveParts(
+      Caller caller, String upload, Optional<LedgerMark> mark, PartsCheck check)
+      throws InterruptedException {
+    return below.reserveParts(caller, upload, mark, check);
   }
 }

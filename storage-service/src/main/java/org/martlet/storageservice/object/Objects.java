@@ -1,5 +1,7 @@
 package org.martlet.storageservice.object;
 
+import org.martlet.clusterclient.parts.ManifestWrite;
+import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.martlet.common.http.Body;
@@ -130,6 +132,22 @@ public interface Objects {
   ///
   /// @param account that of the objects to which it refers
   default void copiedReference(Caller caller, String account) throws InterruptedException {}
+
+  /// Keeps scans from removing the parts of an upload until its next manifest is stored.
+  ///
+  /// @param mark that of the record which refers to the parts now
+  /// @return the deadline of the manifest; empty if the parts may be gone already
+  default Optional<Timestamp> reserveParts(
+      Caller caller, String upload, Optional<LedgerMark> mark, PartsCheck check)
+      throws InterruptedException {
+    return Optional.of(ManifestWrite.deadline(Timestamp.of(caller.at())));
+  }
+
+  /// Reads the open upload or the manifest that has kept some parts so far.
+  @FunctionalInterface
+  interface PartsCheck {
+    boolean areStillReferenced() throws InterruptedException;
+  }
 
   /// The result of a write.
   ///
