@@ -15,7 +15,7 @@ import org.martlet.storageservice.wiring.StorageService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stops the import or mirror that has kept the cluster's tombstones for too long. It changes only
+/// Stops the import or mirror that has kept its bucket's tombstones for too long. It changes only
 /// the bucket's settings: the hold ends as any other, when those no longer need it.
 ///
 /// - Source: `docs/adr/0076-holds-have-a-limit.md`.

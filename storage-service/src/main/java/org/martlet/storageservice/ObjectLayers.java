@@ -138,7 +138,8 @@ public record ObjectLayers(
     RacingWrites racing = new RacingWrites(access, cluster, keeping, writer, locks);
     PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
     Objects linked =
-        new StampedCopies(new SymlinkObjects(plain), new CopyStamps(cluster, timestamps), ledgers, timestamps);
+        new StampedCopies(
+            new SymlinkObjects(plain), new CopyStamps(cluster, timestamps), ledgers, timestamps);
     Objects archiving = new VersionedWrites(linked, pages, access, classes(coding));
     DynamicLargeObjects dynamic =
         new DynamicLargeObjects(

@@ -1,14 +1,14 @@
 package org.martlet.storageservice;
 
+import java.util.Optional;
+import org.martlet.clusterclient.object.Refusal;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.ManifestWrite;
-import org.martlet.common.runtime.TimestampSource;
-import java.util.Optional;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.LedgerMark;
-import org.martlet.clusterclient.object.Refusal;
-import org.martlet.clusterclient.parts.CopyStamps;
+import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ObjectLayer;

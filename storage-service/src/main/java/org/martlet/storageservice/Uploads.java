@@ -1,6 +1,5 @@
 package org.martlet.storageservice;
 
-import org.martlet.common.protocol.LedgerMark;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,6 +25,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Caller;

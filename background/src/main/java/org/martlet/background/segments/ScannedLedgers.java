@@ -1,8 +1,5 @@
 package org.martlet.background.segments;
 
-import org.martlet.common.runtime.TimestampSource;
-import org.martlet.common.model.Timestamp;
-import org.martlet.clusterclient.parts.CopyStamps;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.time.InstantSource;
@@ -15,9 +12,11 @@ import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.Placement;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.LedgerMark;
@@ -25,6 +24,7 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.ring.RingDevice;
+import org.martlet.common.runtime.TimestampSource;
 
 /// The ledgers of the uploads whose parts a scan has found. Where there is one, it has the last
 /// word: parts go only after it has been closed, unless it was abandoned.

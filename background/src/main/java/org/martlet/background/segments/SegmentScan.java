@@ -16,7 +16,6 @@ import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Workers;
 import org.martlet.background.segments.ScannedLedgers.Upload;
 import org.martlet.clusterclient.object.JudgedRemovals;
-import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledger;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -26,7 +25,6 @@ import org.martlet.common.protocol.DeviceCommand.DeleteVersion;
 import org.martlet.common.protocol.JudgedState;
 import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.common.runtime.TimestampSource;
 
 /// Finds and removes the unreferenced segments in some containers of one account.
 ///
@@ -169,7 +167,8 @@ public final class SegmentScan {
         return false;
       }
       // During a very long reading, a stamp can come and be reclaimed.
-      if (stamp.equals(ledgers.stamp(account())) && began.isAfter(backends.cluster().reclaimedBefore())) {
+      if (stamp.equals(ledgers.stamp(account()))
+          && began.isAfter(backends.cluster().reclaimedBefore())) {
         return true;
       }
     }

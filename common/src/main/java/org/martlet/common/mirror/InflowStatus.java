@@ -6,5 +6,5 @@ import java.time.Instant;
 ///
 /// @param bucket `ACCOUNT/BUCKET` here
 /// @param id of the mirror, as its source shows it
-/// @param heldSince the cluster keeps all later tombstones for it
+/// @param heldSince the cluster keeps the bucket's later tombstones for it
 public record InflowStatus(String bucket, String id, Instant heldSince) {}

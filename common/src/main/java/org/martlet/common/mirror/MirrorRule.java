@@ -45,7 +45,7 @@ public record MirrorRule(
   /// The note with the [#origin] of a rule that has been disabled.
   private static final String ORIGIN = "Origin";
 
-  /// For so long, a disabled rule keeps the cluster's tombstones for its removals.
+  /// For so long, a disabled rule keeps its bucket's tombstones for its removals.
   public static final Duration LONGEST_SUSPENSION = Duration.ofDays(30);
 
   public MirrorRule {

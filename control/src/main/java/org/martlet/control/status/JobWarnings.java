@@ -52,7 +52,7 @@ final class JobWarnings {
           Problem.IMPORT_OPEN,
           Level.WARNING,
           "jobs",
-          "the import from %s has been open for %s: the cluster keeps all tombstones, and the lifecycle rules of its buckets rest. It is stopped after %s"
+          "the import from %s has been open for %s: its buckets keep their tombstones, and their lifecycle rules rest. It is stopped after %s"
               .formatted(
                   oldest.holder(),
                   Words.duration(open.toSeconds()),

@@ -52,7 +52,7 @@ record MirrorWarnings(HealthConfig health, Instant now, Findings found) {
                     ABOUT,
                     name + delay,
                     Remedy.anywhere(
-                        "the cluster keeps all tombstones meanwhile"
+                        "the bucket keeps its tombstones meanwhile"
                             + limit()
                             + ". If the destination is lost, end that with martlet mirror break. Otherwise remove the cause: it goes on by itself, or at once with",
                         "martlet mirror retry" + which)));
@@ -114,7 +114,7 @@ record MirrorWarnings(HealthConfig health, Instant now, Findings found) {
                         + inflow.bucket()
                         + " has not been complete for "
                         + time
-                        + ": the cluster keeps all tombstones for it"
+                        + ": the bucket keeps its tombstones for it"
                         + limit(),
                     Remedy.anywhere(
                         "look at martlet status there. If that site is lost, take no more copies from it",

@@ -50,6 +50,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.ListingAttributes;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.replication.ListingSummary;
 import org.martlet.common.replication.RowDigest;
@@ -73,6 +74,7 @@ import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.copy.NameCopy;
 import org.martlet.storageservice.hold.Hold;
 import org.martlet.storageservice.hold.Holds;
+import org.martlet.storageservice.seal.Encryption;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// What the background work of real devices does with new records whose clocks are years old, and
@@ -368,6 +370,44 @@ class ImportedRecordsIT extends NodeCase {
         .isEqualTo(23);
     holds().delete("ended/" + hold);
     awaitReclaim(bucket, during);
+  }
+
+  @Test
+  @Order(1)
+  void aHoldKeepsTheDeletionsOfItsOwnBucketAndOfNoOther() throws Exception {
+    ObjectPath stalled = create("stalled");
+    ObjectPath recent = create("recent");
+    Inflow slow = new Inflow("7".repeat(16), "8".repeat(16), daysAgo(60));
+    Inflow quick = new Inflow("9".repeat(16), "a".repeat(16), daysAgo(59));
+    service.inflows().open(new ClusterCaller("open", daysAgo(60).toInstant()), stalled, slow);
+    service.inflows().open(new ClusterCaller("open", daysAgo(59).toInstant()), recent, quick);
+    service.inflows().hold(caller(), recent, quick, daysAgo(20), Optional.empty());
+    horizonAfterReleases();
+    ObjectPath neighbour = ObjectPath.container(stalled.account(), "neighbour");
+    ObjectPath segments = ObjectPath.container(stalled.account(), "c_segments");
+    send("PUT", neighbour, "");
+    send("PUT", segments, "");
+    service.uploads().begin(caller(), in(stalled, "open"), new Headers(), Encryption.BY_DEFAULT);
+    List<Place> held = new ArrayList<>(List.of(deleted(recent, "held", daysAgo(25))));
+    for (ObjectPath container : List.of(stalled, segments, UploadNames.uploads(stalled))) {
+      held.add(deleted(container, "held", daysAgo(40)));
+    }
+    Place walked = deleted(recent, "walked", daysAgo(40));
+    Place young = deleted(neighbour, "young", daysAgo(6));
+
+    awaitReclaim(neighbour, deleted(neighbour, "old", daysAgo(40)));
+
+    Waiting.await(
+        "the other mirror's", () -> !hasTombstone(walked) && !rows(recent).contains("walked"));
+    held.add(young);
+    for (Place kept : held) {
+      assertThat(hasTombstone(kept)).as("%s", kept.path()).isTrue();
+      assertThat(rows(ObjectPath.container(kept.path().account(), kept.path().container())))
+          .contains(kept.path().object());
+    }
+    service.inflows().end(caller(), stalled, slow);
+    service.inflows().end(caller(), recent, quick);
+    assertThat(horizonAfterReleases()).isEmpty();
   }
 
   private HoldLimit limit(int days) {

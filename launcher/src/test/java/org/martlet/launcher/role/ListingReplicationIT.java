@@ -2,6 +2,7 @@ package org.martlet.launcher.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ class ListingReplicationIT {
     return new Pass(
         ring,
         new DeviceId(self),
-        new Pass.Ages(before, before),
+        new Pass.Ages(Duration.ZERO, before, before, before, ImmutableSortedMap.of()),
         hash -> false,
         new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d1", clock),

@@ -9,14 +9,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.martlet.background.segments.SegmentScan;
-import org.martlet.background.segments.WaitingParts;
-import org.martlet.clusterclient.parts.PartHolds;
-import org.martlet.common.peer.ReplicaFault;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,11 +29,14 @@ import org.martlet.background.backend.ContainerSource;
 import org.martlet.background.segments.PartScans;
 import org.martlet.background.segments.SegmentRemover;
 import org.martlet.background.segments.SegmentRemoverConfig;
+import org.martlet.background.segments.SegmentScan;
+import org.martlet.background.segments.WaitingParts;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.parts.AgreedHeads;
 import org.martlet.clusterclient.parts.Ledger;
+import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.device.Probations;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Body;
@@ -51,6 +50,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
+import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.DeviceCommand;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
@@ -272,8 +272,7 @@ abstract class ScanCase extends CopyCase {
             results.add(fault);
           }
         };
-    new WaitingParts(scanned, holds, 1, clock, listener)
-        .run(Set.of(parts), clock.instant(), true);
+    new WaitingParts(scanned, holds, 1, clock, listener).run(Set.of(parts), clock.instant(), true);
     return results;
   }
 

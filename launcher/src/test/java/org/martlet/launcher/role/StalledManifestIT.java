@@ -17,13 +17,13 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.storageservice.OpenUpload;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ObjectCopy;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.seal.Encryption;
-import org.martlet.common.protocol.BackendHeaders;
 
 /// A proxy stands still while it writes the manifest of an upload that has no ledger. Meanwhile,
 /// the last reference to the parts is deleted, and an operator frees all unreferenced parts.

@@ -108,13 +108,14 @@ public final class TombstoneIndex {
     return found;
   }
 
-  /// Tombstones up to the hour of a moment, by hour and key.
+  /// Tombstones from the hour of one moment up to that of another, by hour and key.
   ///
   /// @param from null for the first
   /// @param limit how many to read
-  public Page upTo(int policy, Timestamp moment, @Nullable Position from, int limit)
+  public Page upTo(
+      int policy, Timestamp since, Timestamp moment, @Nullable Position from, int limit)
       throws KeyValueFault {
-    byte[] first = from == null ? hour(policy, 0) : key(from);
+    byte[] first = from == null ? hour(policy, hourOf(since.ticks())) : key(from);
     byte[] behind = hour(policy, hourOf(moment.ticks()) + 1);
     List<ObjectIndex.KeyedEntry> found = new ArrayList<>();
     if (Arrays.compareUnsigned(first, behind) >= 0) {

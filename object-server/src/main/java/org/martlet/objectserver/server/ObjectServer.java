@@ -197,7 +197,8 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
     LateRecords late = new LateRecords(cluster.bodies(), surroundings.clock());
     return new ReplicationHandler(
         new DigestExchange(primaries, whole),
-        new RecordReads(primaries, whole, buffers, readChunk, surroundings.ticker()::read),
+        new RecordReads(
+            cluster.hasher(), primaries, whole, buffers, readChunk, surroundings.ticker()::read),
         new RecordMerger(cluster.hasher(), primaries, listings, surroundings.clock(), late),
         new ForgetHandler(
             primaries,

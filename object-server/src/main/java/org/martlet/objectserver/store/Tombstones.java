@@ -12,9 +12,10 @@ public interface Tombstones {
   /// Names the present state of the device. It counts until the device is closed.
   String mark();
 
+  /// @param since the newest clock of a tombstone must not be older
   /// @param before all clocks of a tombstone must be older
   /// @param mark the tombstone must not have changed since this [#mark]
-  record Wanted(int policy, Timestamp before, String mark) {}
+  record Wanted(int policy, Timestamp since, Timestamp before, String mark) {}
 
   /// A page may be empty although more follows.
   ///

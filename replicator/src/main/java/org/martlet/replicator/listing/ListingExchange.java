@@ -89,7 +89,7 @@ public final class ListingExchange implements SpaceExchange {
       }
       ListingDifferences found = ListingDifferences.of(ours, theirs, from);
       for (ObjectHash listing : found.differing()) {
-        RowExchange exchange = new RowExchange(terms(pass), local, there, listing);
+        RowExchange exchange = new RowExchange(terms(pass, listing), local, there, listing);
         switch (exchange.inBothDirections()) {
           case SAME -> {}
           case NOT_YET -> same = false;
@@ -108,8 +108,9 @@ public final class ListingExchange implements SpaceExchange {
     return same ? Comparison.SAME : Comparison.DIFFERED;
   }
 
-  private static RowExchange.Terms terms(Pass pass) {
-    return new RowExchange.Terms(pass.lapsedBefore(), pass.isCurrent(), pass.progress()::moved);
+  private static RowExchange.Terms terms(Pass pass, ObjectHash listing) {
+    return new RowExchange.Terms(
+        pass.ages().lapsedIn(listing), pass.isCurrent(), pass.progress()::moved);
   }
 
   @Override
@@ -193,7 +194,7 @@ public final class ListingExchange implements SpaceExchange {
     ListingReplica there = peer(primary);
     try {
       RowExchange.Outcome outcome =
-          new RowExchange(terms(pass), offer, there, listing).thereOnly(RowSpan.ALL);
+          new RowExchange(terms(pass, listing), offer, there, listing).thereOnly(RowSpan.ALL);
       if (outcome == RowExchange.Outcome.NOT_PRIMARY) {
         pass.progress().ringsDiffer(primary);
       }
@@ -213,7 +214,7 @@ public final class ListingExchange implements SpaceExchange {
     for (RingDevice standIn : pass.full().standIns(listing)) {
       try {
         RowExchange exchange =
-            new RowExchange(terms(pass), local, peer(standIn).asStandIn(), listing);
+            new RowExchange(terms(pass, listing), local, peer(standIn).asStandIn(), listing);
         if (pass.mayAsk(standIn) && exchange.thereOnly(RowSpan.ALL) == RowExchange.Outcome.SAME) {
           return true;
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
@@ -23,7 +24,7 @@ import org.martlet.replicator.run.SpaceExchange.Reclaimed;
 ///
 /// The limit moves in steps of a seventh of the reclaim age, and a partition is read once for each.
 /// So a deleted row is read eight times, in sequence. All replicas have the same limit, so they are
-/// equal again as soon as each has taken the step.
+/// equal again as soon as each has taken the step. A listing with a hold has a limit of its own.
 ///
 /// - Source: `docs/adr/0054-removals-by-the-page.md`.
 /// - Threads: one pass at a time.
@@ -45,14 +46,15 @@ final class RowReclaim {
         Math.max(1, reclaimAge.toMillis() * (Timestamp.TICKS_PER_SECOND / 1000) / STEPS_PER_AGE);
   }
 
-  private Timestamp before(Pass pass) {
-    return Timestamp.ofTicks(pass.lapsedBefore().ticks() / stepTicks * stepTicks);
+  private Timestamp inSteps(Timestamp limit) {
+    return Timestamp.ofTicks(limit.ticks() / stepTicks * stepTicks);
   }
 
   /// @param clean the partitions of which no other primary lacks anything
   Reclaimed among(Pass pass, Set<PartitionId> clean) throws LocalFault {
-    if (!before(pass).equals(doneBefore) || pass.ring().version() != doneInRing) {
-      doneBefore = before(pass);
+    Timestamp before = inSteps(pass.ages().withoutHold());
+    if (!before.equals(doneBefore) || pass.ring().version() != doneInRing) {
+      doneBefore = before;
       doneInRing = pass.ring().version();
       done.clear();
     }
@@ -83,16 +85,36 @@ final class RowReclaim {
   private Reclaimed reclaim(Pass pass, Set<PartitionId> partitions, ReclaimCall call)
       throws LocalFault {
     long forgotten = 0;
-    for (HashRange range : ranges(partitions, pass.ring().partPower())) {
+    for (HashRange range : splitAtHolds(ranges(partitions, pass.ring().partPower()), pass)) {
+      Timestamp before = inSteps(pass.ages().lapsedIn(range.first()));
       Optional<ReclaimFrom> from = Optional.of(new ReclaimFrom(range, ""));
       while (from.isPresent() && pass.isCurrent().getAsBoolean()) {
         ReclaimFrom next = from.get();
-        ReclaimStep step = LocalFault.in(() -> call.run(next, before(pass)));
+        ReclaimStep step = LocalFault.in(() -> call.run(next, before));
         forgotten += step.rows() + step.listings();
         from = step.next();
       }
     }
     return new Reclaimed(forgotten, 0);
+  }
+
+  /// Gives each listing with a hold a range of its own.
+  private static List<HashRange> splitAtHolds(List<HashRange> ranges, Pass pass) {
+    List<HashRange> pieces = new ArrayList<>();
+    for (HashRange range : ranges) {
+      TreeSet<ObjectHash> starts = new TreeSet<>(Set.of(range.first()));
+      for (ObjectHash held :
+          pass.ages().underHold().subMap(range.first(), true, range.last(), true).keySet()) {
+        starts.add(held);
+        held.next().filter(range::contains).ifPresent(starts::add);
+      }
+      for (ObjectHash start : starts) {
+        Optional<ObjectHash> end =
+            Optional.ofNullable(starts.higher(start)).flatMap(ObjectHash::previous);
+        pieces.add(new HashRange(start, end.orElse(range.last())));
+      }
+    }
+    return pieces;
   }
 
   /// Partitions as ranges of hashes; neighbours become one range.

@@ -1,8 +1,10 @@
 package org.martlet.replicator.run;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.device.Horizon;
@@ -240,17 +242,24 @@ final class HoldingWorker {
     return newContext(ring, new MissingRecords(false));
   }
 
+  private Pass.Ages ages() {
+    Duration age = config.reclaimAge();
+    Horizon horizon = holding.horizon().get();
+    Instant proven = WitnessedClock.proven(clock);
+    return new Pass.Ages(
+        age,
+        Timestamp.of(clock.instant().minus(age)),
+        horizon.lapsedBefore(proven, age, horizon.heldSince()),
+        horizon.lapsedBefore(proven, age, Optional.empty()),
+        Maps.transformValues(
+            horizon.holds(), since -> horizon.lapsedBefore(proven, age, Optional.of(since))));
+  }
+
   private Pass newContext(Ring ring, MissingRecords missing) {
-    Instant now = clock.instant();
     return new Pass(
         ring,
         holding.idIn(ring),
-        new Pass.Ages(
-            Timestamp.of(now.minus(config.reclaimAge())),
-            holding
-                .horizon()
-                .get()
-                .lapsedBefore(WitnessedClock.proven(clock), config.reclaimAge())),
+        ages(),
         holding.movedByRing(),
         health,
         progress,

@@ -2,6 +2,7 @@ package org.martlet.replicator.run;
 
 import java.util.List;
 import java.util.Optional;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -35,13 +36,19 @@ public interface ObjectReplica extends Replica {
   /// Names the device's present state.
   String mark() throws ReplicaFault;
 
-  /// The tombstones whose clocks are all older than a moment, and that have not changed since a
+  /// The tombstones whose newest clock is in a span of time, and that have not changed since a
   /// [#mark].
   ///
   /// @param from the `next` of the page before, also with another mark; empty for the first
   /// @param limit see [#records]
-  Page<RecordEntry> tombstones(Timestamp before, String mark, Optional<String> from, int limit)
+  Page<RecordEntry> tombstones(
+      Timestamp since, Timestamp before, String mark, Optional<String> from, int limit)
       throws ReplicaFault;
+
+  /// The hash of each record's container; [ObjectHash#MIN] if the record is gone or damaged.
+  ///
+  /// @param names at most [org.martlet.common.protocol.RecordHead#MAX_ASKED], read in this order
+  List<ObjectHash> containers(List<RecordName> names) throws ReplicaFault;
 
   /// Whole records with their bodies, as bytes to pass on. Bodies longer than [#MAX_BATCHED_BODY],
   /// and records that are gone or damaged, are left out. The answer ends early if it would be too

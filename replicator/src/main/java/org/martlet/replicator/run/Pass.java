@@ -1,9 +1,12 @@
 package org.martlet.replicator.run;
 
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.NavigableMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.replication.RecordEntry;
@@ -39,10 +42,22 @@ public record Pass(
 
   /// @param heldBefore now less the reclaim age: older live copies are not given to primaries if
   ///     none of these knows them
-  /// @param lapsedBefore older tombstones may be forgotten. This is earlier than `heldBefore`:
-  ///     otherwise, a device whose clock is behind could still give away an object that a tombstone
-  ///     here had deleted
-  public record Ages(Timestamp heldBefore, Timestamp lapsedBefore) {}
+  /// @param lapsedBefore older deletions may be forgotten in every container. This is earlier than
+  ///     `heldBefore`: otherwise, a device whose clock is behind could still give away an object that
+  ///     a tombstone here had deleted
+  /// @param withoutHold the same for the containers that no import or mirror holds
+  /// @param underHold the same for each of the others, by its hash
+  public record Ages(
+      Duration reclaimAge,
+      Timestamp heldBefore,
+      Timestamp lapsedBefore,
+      Timestamp withoutHold,
+      NavigableMap<ObjectHash, Timestamp> underHold) {
+    /// Older deletions in this listing, and of its objects, may be forgotten.
+    public Timestamp lapsedIn(ObjectHash listing) {
+      return underHold.getOrDefault(listing, withoutHold);
+    }
+  }
 
   public Timestamp lapsedBefore() {
     return ages.lapsedBefore();
@@ -69,7 +84,7 @@ public record Pass(
 
   /// Whether a device has been silent for longer than deletions are remembered.
   boolean isLost(RingDevice device) {
-    return health.isSilentSinceBefore(lapsedBefore().toInstant(), device);
+    return health.isSilentSinceBefore(ages.withoutHold().toInstant(), device);
   }
 
   /// Notes that a device did not do what was requested. If this side is stopping, the device is not

@@ -1,8 +1,11 @@
 package org.martlet.replicator.run;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.martlet.common.model.DeviceId;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.LocalFault;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.RecordEntry;
 import org.martlet.common.ring.RingDevice;
@@ -27,6 +33,9 @@ import org.martlet.common.work.Page;
 /// them are asked to forget it at once. If each did that in its own hour, their digests would
 /// differ meanwhile, and every pass would compare a whole leaf for each tombstone.
 ///
+/// Only its record tells whether a hold keeps a tombstone that is later than the earliest hold. It
+/// reads that record when the tombstone comes of age, and then once in each reclaim age.
+///
 /// - Source: `docs/internals/tombstones.md`.
 /// - Threads: one pass at a time.
 final class TombstoneReclaim {
@@ -37,18 +46,38 @@ final class TombstoneReclaim {
   /// Each tombstone of a request may cost the device some seeks.
   private static final int PER_REQUEST = 200;
 
-  /// After so many requests to the local device, another pass comes first.
+  /// After so many requests of a lap to the local device, another pass comes first.
   static final int REQUESTS_PER_PASS = 300;
 
   private final ObjectReplica local;
   private final Function<RingDevice, ObjectReplica> peers;
   private final PassWorkers workers;
 
-  /// Where the next pass goes on; empty between two laps.
-  private Optional<String> position = Optional.empty();
+  /// The tombstones from before all holds.
+  private Lap unheld = new Lap(Timestamp.ZERO, Timestamp.ZERO);
 
-  private long keptInLap;
+  /// The later ones that have come of age since the lap before.
+  private Lap recent = unheld;
+
+  /// All later ones. It has requests of its own, so it does not delay the other two.
+  private Lap review = unheld;
+
   private long keptInLastLap;
+
+  /// One reading of the tombstones of a span of time, which may take several passes.
+  private static final class Lap {
+    private final Timestamp since;
+    private final Timestamp before;
+    private Optional<String> position = Optional.empty();
+    private boolean hasMore;
+    private long kept;
+
+    Lap(Timestamp since, Timestamp before) {
+      this.since = since;
+      this.before = before;
+      this.hasMore = before.isAfter(since);
+    }
+  }
 
   TombstoneReclaim(
       ObjectReplica local, Function<RingDevice, ObjectReplica> peers, PassWorkers workers) {
@@ -63,29 +92,70 @@ final class TombstoneReclaim {
   }
 
   boolean hasMore() {
-    return position.isPresent();
+    return unheld.hasMore || recent.hasMore || review.hasMore;
   }
 
   private SpaceExchange.Reclaimed finish(Pass pass, String mark, Set<PartitionId> clean)
       throws LocalFault {
+    Timestamp earliest = pass.lapsedBefore();
+    Timestamp latest = pass.ages().withoutHold();
+    if (!unheld.hasMore && !recent.hasMore) {
+      // After a start, the review reads what has come of age before.
+      Timestamp since = recent.before.equals(Timestamp.ZERO) ? latest : recent.before;
+      unheld = new Lap(Timestamp.ZERO, earliest);
+      recent = new Lap(Timestamp.max(earliest, since), latest);
+    }
+    Instant nextReview = review.before.toInstant().plus(pass.ages().reclaimAge());
+    if (!review.hasMore && latest.toInstant().isAfter(nextReview)) {
+      review = new Lap(earliest, latest);
+    }
     Purge purge = new Purge(pass);
-    for (int asked = 0; asked < REQUESTS_PER_PASS && pass.isCurrent().getAsBoolean(); asked++) {
+    for (Lap lap : List.of(unheld, recent, review)) {
+      advance(lap, purge, mark, clean);
+    }
+    keptInLastLap = unheld.hasMore ? Math.max(keptInLastLap, unheld.kept) : unheld.kept;
+    return new SpaceExchange.Reclaimed(purge.forgotten.get(), keptInLastLap);
+  }
+
+  private void advance(Lap lap, Purge purge, String mark, Set<PartitionId> clean)
+      throws LocalFault {
+    Pass pass = purge.pass;
+    int asked = 0;
+    while (lap.hasMore && asked < REQUESTS_PER_PASS && pass.isCurrent().getAsBoolean()) {
       Page<RecordEntry> page =
-          LocalFault.in(() -> local.tombstones(pass.lapsedBefore(), mark, position, PAGE));
+          LocalFault.in(() -> local.tombstones(lap.since, lap.before, mark, lap.position, PAGE));
       List<RecordEntry> needless =
           page.items().stream()
               .filter(tombstone -> clean.contains(pass.ring().partition(tombstone.hash())))
+              .sorted(Comparator.comparingLong(RecordEntry::sequence))
               .toList();
-      keptInLap += page.items().size() - purge.everywhere(needless);
-      asked += Math.ceilDiv(needless.size(), PER_REQUEST);
-      position = page.next();
-      if (position.isEmpty()) {
-        keptInLastLap = keptInLap;
-        keptInLap = 0;
-        break;
+      if (lap.before.isAfter(pass.lapsedBefore())) {
+        asked += Math.ceilDiv(needless.size(), RecordHead.MAX_ASKED);
+        needless = notHeld(needless, pass.ages());
       }
+      lap.kept += page.items().size() - purge.everywhere(needless);
+      asked += 1 + Math.ceilDiv(needless.size(), PER_REQUEST);
+      lap.position = page.next();
+      lap.hasMore = lap.position.isPresent();
     }
-    return new SpaceExchange.Reclaimed(purge.forgotten.get(), Math.max(keptInLap, keptInLastLap));
+  }
+
+  /// A tombstone whose record cannot be read counts as held.
+  private List<RecordEntry> notHeld(List<RecordEntry> tombstones, Pass.Ages ages)
+      throws LocalFault {
+    List<RecordEntry> free = new ArrayList<>();
+    for (List<RecordEntry> some : Lists.partition(tombstones, RecordHead.MAX_ASKED)) {
+      Streams.forEachPair(
+          some.stream(),
+          LocalFault.in(() -> local.containers(Lists.transform(some, RecordEntry::name))).stream(),
+          (tombstone, container) -> {
+            if (!container.equals(ObjectHash.MIN)
+                && ages.lapsedIn(container).isAfter(tombstone.clocks().newest())) {
+              free.add(tombstone);
+            }
+          });
+    }
+    return free;
   }
 
   /// The requests of one pass.

@@ -3,6 +3,7 @@ package org.martlet.replicator.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ class ListingExchangeTest {
     return new Pass(
         RING,
         new DeviceId(self),
-        new Pass.Ages(lapsed, lapsed),
+        new Pass.Ages(Duration.ZERO, lapsed, lapsed, lapsed, ImmutableSortedMap.of()),
         hash -> false,
         new PeerHealth(clock, Duration.ofHours(1)),
         new Progress(Space.CONTAINERS, "d" + self, clock),

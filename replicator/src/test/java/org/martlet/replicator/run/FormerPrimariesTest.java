@@ -57,7 +57,7 @@ class FormerPrimariesTest {
 
   @Test
   void withoutAnImportOrAMirrorItIsHeld() {
-    runWith(new Horizon(former.getFirst().now(), Optional.empty()));
+    runWith(Horizon.of(former.getFirst().now(), Map.of()));
     assertThat(added).allMatch(node -> node.device.state(NAME) == null);
   }
 
@@ -68,7 +68,7 @@ class FormerPrimariesTest {
         .noneMatch(node -> node.replicator.status().holdings().getFirst().ring().settled());
 
     Instant now = former.getFirst().now();
-    runWith(new Horizon(now, Optional.of(now)));
+    runWith(Horizon.of(now, Map.of(SimDevice.CONTAINER, now)));
     assertThat(added).allMatch(node -> old.equals(node.device.state(NAME)));
   }
 }

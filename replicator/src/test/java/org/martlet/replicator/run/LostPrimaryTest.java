@@ -2,6 +2,7 @@ package org.martlet.replicator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSortedMap;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ class LostPrimaryTest {
         new Pass(
             RING,
             new DeviceId(0),
-            new Pass.Ages(lapsed, lapsed),
+            new Pass.Ages(Duration.ZERO, lapsed, lapsed, lapsed, ImmutableSortedMap.of()),
             hash -> false,
             health,
             new Progress(Space.CONTAINERS, "d0", () -> now),

@@ -592,7 +592,8 @@ class ReplicatorTest {
         .as("the deletion is forgotten")
         .allMatch(node -> node.device.state(HASH) == null);
 
-    former.horizon = Optional.of(new Horizon(former.now(), Optional.of(former.now())));
+    former.horizon =
+        Optional.of(Horizon.of(former.now(), Map.of(SimDevice.CONTAINER, former.now())));
     world.calmDown();
     pass(200 * SECOND);
     assertThat(present).as("it stays deleted").allMatch(node -> node.device.state(HASH) == null);
@@ -630,8 +631,8 @@ class ReplicatorTest {
     for (Horizon known :
         List.of(
             Horizon.UNKNOWN,
-            new Horizon(before, Optional.empty()),
-            new Horizon(Instant.MAX, Optional.of(before)))) {
+            Horizon.of(before, Map.of()),
+            Horizon.of(Instant.MAX, Map.of(SimDevice.CONTAINER, before)))) {
       primaries.forEach(node -> node.horizon = Optional.of(known));
       pass(90 * SECOND);
       assertThat(primaries).as("%s", known).allMatch(node -> node.device.state(HASH) != null);

@@ -176,7 +176,7 @@ final class RestingCluster {
                           List::of,
                           isThis,
                           new Disk(space, disk),
-                          () -> new Horizon(Instant.MAX, Optional.empty())))
+                          () -> Horizon.of(Instant.MAX, Map.of())))
               .toList();
       replicator.add(
           disk, holdings, Optional.empty(), Optional.of(node -> repair(disk, isThis, node)));

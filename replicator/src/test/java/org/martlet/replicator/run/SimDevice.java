@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.Digest;
 import org.martlet.common.model.ObjectHash;
@@ -33,6 +34,14 @@ import org.martlet.replicator.plan.ModelState;
 /// change has a sequence, a body must come with a state that brings a new one, and what a device is
 /// a primary of it decides by its own ring.
 final class SimDevice {
+  /// The container of all objects, unless a test sets [#containerOf].
+  static final ObjectHash CONTAINER = new ObjectHash(7, 7);
+
+  UnaryOperator<ObjectHash> containerOf = _ -> CONTAINER;
+
+  /// How many records were read to learn their containers.
+  int recordsRead;
+
   /// @param due whether a listing has yet to hear of it
   record Held(ModelState state, long sequence, boolean due) {}
 
@@ -250,7 +259,13 @@ final class SimDevice {
     return Long.toString(sequence);
   }
 
-  Page<RecordEntry> tombstones(Timestamp before, String mark, Optional<String> from, int most) {
+  List<ObjectHash> containers(List<RecordName> names) {
+    recordsRead += names.size();
+    return names.stream().map(RecordName::hash).map(containerOf).toList();
+  }
+
+  Page<RecordEntry> tombstones(
+      Timestamp since, Timestamp before, String mark, Optional<String> from, int most) {
     int limit = Math.min(most, tombstonesPerPage);
     RecordName first = from.map(RecordName::parse).orElse(RecordName.of(ObjectHash.MIN));
     List<RecordEntry> found =
@@ -260,6 +275,7 @@ final class SimDevice {
                     new RecordEntry(
                         one.getKey(), one.getValue().state().clocks(), one.getValue().sequence()))
             .filter(entry -> entry.clocks().data().deleted())
+            .filter(entry -> !since.isAfter(entry.clocks().newest()))
             .filter(entry -> before.isAfter(entry.clocks().newest()))
             .filter(entry -> entry.sequence() <= Long.parseLong(mark))
             .limit(limit + 1L)

@@ -116,7 +116,7 @@ final class SimNode {
             this::previousRings,
             ringDevice -> ringDevice.id().equals(device.id),
             exchange,
-            () -> horizon.orElseGet(() -> new Horizon(now(), Optional.empty())));
+            () -> horizon.orElseGet(() -> Horizon.of(now(), Map.of())));
     ReplicatorConfig config =
         new ReplicatorConfig(
             Duration.ofSeconds(30),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.martlet.common.model.Digest;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.PartitionId;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
@@ -86,8 +87,14 @@ final class SimReplica implements ObjectReplica, RepairSource {
 
   @Override
   public Page<RecordEntry> tombstones(
-      Timestamp before, String mark, Optional<String> from, int limit) throws ReplicaFault {
-    return call("tombstones", () -> to.device.tombstones(before, mark, from, limit));
+      Timestamp since, Timestamp before, String mark, Optional<String> from, int limit)
+      throws ReplicaFault {
+    return call("tombstones", () -> to.device.tombstones(since, before, mark, from, limit));
+  }
+
+  @Override
+  public List<ObjectHash> containers(List<RecordName> names) throws ReplicaFault {
+    return call("containers", () -> to.device.containers(names));
   }
 
   @Override

@@ -2,9 +2,13 @@ package org.martlet.replicator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.martlet.common.device.Horizon;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.replicator.plan.ModelState;
@@ -61,6 +65,49 @@ class TombstoneReclaimTest {
     pass(24 * SECOND);
     assertThat(first.device.records().size()).isZero();
     assertThat(first.replicator.status().holdings().getFirst().pass().number()).isEqualTo(4);
+  }
+
+  private void holdSince(Instant since) {
+    Horizon horizon = Horizon.of(Instant.MAX, Map.of(SimDevice.CONTAINER, since));
+    primaries.forEach(node -> node.horizon = Optional.of(horizon));
+  }
+
+  @Test
+  void heldTombstonesAreReadOnceInAReclaimAgeWhileOthersGoOnTime() {
+    long age = SimWorld.RECLAIM_AGE.toMillis();
+    SimDevice first = primaries.getFirst().device;
+    RecordName other = RecordName.of(new ObjectHash(2, 0));
+    holdSince(Instant.ofEpochMilli(world.now() - 4 * age));
+    deleteLongAgo(250);
+    for (SimNode node : primaries) {
+      node.device.containerOf = hash -> hash.high() == 1 ? SimDevice.CONTAINER : ObjectHash.MAX;
+    }
+    pass(3 * age / 2);
+    assertThat(first.recordsRead).isEqualTo(250);
+
+    for (SimNode node : primaries) {
+      node.device.write(other, ModelState.tombstone((world.now() - age) * 100));
+      node.device.clearDue();
+    }
+    pass(age / 4);
+    assertThat(primaries).allMatch(node -> node.device.records().size() == 250);
+    assertThat(first.recordsRead).isBetween(250, 251);
+  }
+
+  @Test
+  void whatAHoldHasLeftBehindGoesAlthoughAnEarlierHoldStays() {
+    long age = SimWorld.RECLAIM_AGE.toMillis();
+    Instant early = Instant.ofEpochMilli(world.now() - 4 * age);
+    holdSince(early);
+    deleteLongAgo(10);
+    pass(3 * age / 2);
+    assertThat(primaries).allMatch(node -> node.device.records().size() == 10);
+
+    Map<ObjectHash, Instant> holds =
+        Map.of(ObjectHash.MAX, early, SimDevice.CONTAINER, Instant.ofEpochMilli(world.now()));
+    primaries.forEach(node -> node.horizon = Optional.of(Horizon.of(Instant.MAX, holds)));
+    pass(age);
+    assertThat(primaries).allMatch(node -> node.device.records().isEmpty());
   }
 
   @Test

@@ -1,16 +1,20 @@
 package org.martlet.storageservice.hold;
 
 import com.google.common.base.Preconditions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.ContainerInfo;
 
-/// Keeps the cluster from forgetting deletions, for an import or a mirror of one bucket. It is an
-/// empty object whose name says everything, so the first row of a listing is the earliest hold.
+/// Keeps the cluster from forgetting the deletions in one bucket, for its import or mirror. It is an
+/// empty object whose name says everything, so a listing shows all holds, the earliest first.
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Imports" and "The walk of a mirror".
 ///
@@ -67,6 +71,18 @@ public record Hold(Timestamp since, String holder, ObjectPath bucket) {
       return STOPPED;
     }
     return holder.startsWith(TO) ? SENDING : holder.startsWith(FROM) ? RECEIVING : OPEN;
+  }
+
+  /// The containers whose deletions it keeps: the bucket, and those of its segments and parts.
+  ///
+  /// @param policies the indexes of all storage policies
+  public List<ObjectPath> containers(Set<Integer> policies) {
+    List<ObjectPath> all = new ArrayList<>(List.of(bucket, UploadNames.uploads(bucket)));
+    policies.forEach(policy -> all.add(UploadNames.parts(bucket, policy)));
+    for (String suffix : List.of("_segments", "+segments")) {
+      all.add(ObjectPath.container(bucket.account(), bucket.container() + suffix));
+    }
+    return all;
   }
 
   /// The import's remote, or the mirror's id.

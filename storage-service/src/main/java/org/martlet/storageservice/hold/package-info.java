@@ -1,4 +1,4 @@
-/// The holds of imports and mirrors on the cluster's tombstones. The earliest one is the horizon.
+/// The holds of imports and mirrors on the tombstones of their buckets.
 ///
 /// Invariant: a hold is written before the setting that needs it, and ends a day after that.
 @NullMarked

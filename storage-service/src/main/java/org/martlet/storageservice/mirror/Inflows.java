@@ -68,7 +68,7 @@ public record Inflows(Containers containers, Holds holds) {
     containers.update(caller, bucket, cleared(inflow).set(inflow.name(), inflow.text()));
   }
 
-  /// Keeps this cluster's tombstones from a clock on, which the source has chosen. It only moves
+  /// Keeps the bucket's tombstones from a clock on, which the source has chosen. It only moves
   /// forward, and not past the present.
   ///
   /// @param upstream what the source itself waits for. The bucket's own mirrors wait for it, too

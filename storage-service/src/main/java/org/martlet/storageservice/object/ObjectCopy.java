@@ -1,9 +1,5 @@
 package org.martlet.storageservice.object;
 
-import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.storageservice.container.EndedUploadFailure;
-import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,11 +8,15 @@ import org.martlet.common.http.Conditions;
 import org.martlet.common.http.FieldName;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
+import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.object.Objects.Stored;

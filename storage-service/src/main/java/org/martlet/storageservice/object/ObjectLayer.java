@@ -1,11 +1,11 @@
 package org.martlet.storageservice.object;
 
-import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.storageservice.container.Caller;
 
 /// A layer that passes every operation on to the one below, unless it overrides it.

@@ -1,13 +1,13 @@
 package org.martlet.storageservice.object;
 
-import org.martlet.clusterclient.parts.ManifestWrite;
-import org.martlet.common.protocol.LedgerMark;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.martlet.clusterclient.parts.ManifestWrite;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.DigestFailure;

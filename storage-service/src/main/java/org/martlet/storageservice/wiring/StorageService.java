@@ -269,7 +269,7 @@ public record StorageService(
     return new Imports(containers, holds(), attachments::mayHaveAcls);
   }
 
-  /// What keeps the cluster's tombstones for imports and mirrors.
+  /// What keeps the tombstones of buckets for imports and mirrors.
   public Holds holds() {
     return new Holds(containers, own.in(Hold.ACCOUNT, Hold.CONTAINER), storage.formats());
   }

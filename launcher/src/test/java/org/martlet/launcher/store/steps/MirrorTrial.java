@@ -70,7 +70,8 @@ final class MirrorTrial {
     check(unruled, byRule, byRule);
     client.isIntact(Safeguard.A_MIRROR_OBEYS_THE_LOCKS_OF_ITS_DESTINATION, replica(lockedThere));
     ageUnsentVersion(sent);
-    // Until its job has seen the end, the mirror keeps all tombstones, and so hides their faults.
+    // Until its job has seen the end, the mirror keeps its bucket's tombstones, and so hides their
+    // faults.
     client.must(end);
     client.stage.mirror.send();
   }

@@ -7,11 +7,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.Facet;
+import org.martlet.common.model.ObjectHash;
+import org.martlet.common.model.ObjectPath;
+import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.LedgerMark;
 import org.martlet.common.protocol.RecordHead;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.replication.HashList;
 import org.martlet.common.replication.RecordList;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.state.HeaderMap;
@@ -22,10 +26,15 @@ import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.StoreFault;
 
-/// `POST /<device>/replication/entries` and `…/heads`: looks many records up by their names.
+/// `POST /<device>/replication/entries`, `…/heads` and `…/containers`: looks records up by name.
 ///
 /// - Threads: those of the device.
-record RecordLookups(DeviceStore store, int policy) {
+record RecordLookups(DeviceStore store, int policy, PathHasher hasher) {
+  /// One of the three requests.
+  interface Lookup {
+    Response of(RecordLookups lookups, List<RecordName> names) throws StoreFault;
+  }
+
   /// Reads only the index.
   Response entries(List<RecordName> names) throws StoreFault {
     return PeerAnswers.of(
@@ -34,9 +43,7 @@ record RecordLookups(DeviceStore store, int policy) {
 
   /// Reads in the order of the log.
   Response heads(List<RecordName> names) throws StoreFault {
-    if (names.size() > RecordHead.MAX_ASKED) {
-      throw new Refused(400, "Ask for at most " + RecordHead.MAX_ASKED + " heads");
-    }
+    mustBeFew(names);
     List<IndexedObject> entries = indexed(names);
     entries.sort(Comparator.comparingLong(IndexedObject::sequence));
     List<RecordHead> heads = new ArrayList<>();
@@ -50,6 +57,26 @@ record RecordLookups(DeviceStore store, int policy) {
       }
     }
     return Response.json(new RecordHead.Answer(heads));
+  }
+
+  /// The hash of each record's container; zero if the record is gone or damaged.
+  Response containers(List<RecordName> names) throws StoreFault {
+    mustBeFew(names);
+    List<ObjectHash> hashes = new ArrayList<>();
+    for (RecordName name : names) {
+      hashes.add(
+          QueueHandler.record(store, ObjectKey.whole(policy, name))
+              .map(ObjectRecord::path)
+              .map(path -> hasher.hash(new ObjectPath(path.account(), path.container(), null)))
+              .orElse(ObjectHash.MIN));
+    }
+    return PeerAnswers.of(HashList.encode(hashes));
+  }
+
+  private static void mustBeFew(List<RecordName> names) {
+    if (names.size() > RecordHead.MAX_ASKED) {
+      throw new Refused(400, "Ask for at most " + RecordHead.MAX_ASKED + " records");
+    }
   }
 
   private List<IndexedObject> indexed(List<RecordName> names) throws StoreFault {

@@ -15,6 +15,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.ByteRange;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.PathHasher;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.BackendHeaders;
@@ -46,6 +47,7 @@ public final class RecordReads {
 
   private static final int MAX_FETCHED_BODY = 4 << 20;
 
+  private final PathHasher hasher;
   private final Primaries primaries;
   private final WholeBody bodies;
   private final ReadBuffers buffers;
@@ -55,11 +57,13 @@ public final class RecordReads {
   /// @param chunkBytes the most that is read of a large body at once
   /// @param nanos counts up from an arbitrary number
   public RecordReads(
+      PathHasher hasher,
       Primaries primaries,
       WholeBody bodies,
       ReadBuffers buffers,
       int chunkBytes,
       LongSupplier nanos) {
+    this.hasher = hasher;
     this.primaries = primaries;
     this.bodies = bodies;
     this.buffers = buffers;
@@ -124,7 +128,10 @@ public final class RecordReads {
   CompletableFuture<Response> tombstones(Device device, int policy, ReplicationQuery query) {
     Tombstones.Wanted wanted =
         new Tombstones.Wanted(
-            policy, query.parsed("before", Timestamp::parse), query.required("mark"));
+            policy,
+            query.timestamp("since").orElse(Timestamp.ZERO),
+            query.parsed("before", Timestamp::parse),
+            query.required("mark"));
     String from = Objects.requireNonNullElse(query.text("from"), "");
     int limit = (int) query.number("limit", 1, RecordList.MAX_ENTRIES);
     return device.lane().call(() -> tombstones(device.store().tombstones(), wanted, from, limit));
@@ -145,17 +152,16 @@ public final class RecordReads {
         headers, RecordList.encode(page.tombstones().stream().map(PeerClocks::entry).toList()));
   }
 
-  CompletableFuture<Response> lookUp(Device device, int policy, Body body, boolean withHeads) {
-    RecordLookups lookups = new RecordLookups(device.store(), policy);
+  CompletableFuture<Response> lookUp(
+      Device device, int policy, Body body, RecordLookups.Lookup lookup) {
+    RecordLookups lookups = new RecordLookups(device.store(), policy, hasher);
     return bodies.read(
         device,
         body,
         NameList.MAX_BYTES,
         bytes -> {
           List<RecordName> names = NameList.decode(bytes);
-          return device
-              .lane()
-              .call(() -> withHeads ? lookups.heads(names) : lookups.entries(names));
+          return device.lane().call(() -> lookup.of(lookups, names));
         });
   }
 

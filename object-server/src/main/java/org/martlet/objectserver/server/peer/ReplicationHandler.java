@@ -131,8 +131,9 @@ public final class ReplicationHandler {
       case "GET mark" -> reads.mark(device);
       case "GET tombstones" -> reads.tombstones(device, policy, query);
       case "POST fetch" -> reads.fetch(device, policy, query, body);
-      case "POST entries" -> reads.lookUp(device, policy, body, false);
-      case "POST heads" -> reads.lookUp(device, policy, body, true);
+      case "POST entries" -> reads.lookUp(device, policy, body, RecordLookups::entries);
+      case "POST heads" -> reads.lookUp(device, policy, body, RecordLookups::heads);
+      case "POST containers" -> reads.lookUp(device, policy, body, RecordLookups::containers);
       case "GET record" -> reads.record(device, policy, query);
       case "PUT record" ->
           SingleMerge.receive(
@@ -164,8 +165,8 @@ public final class ReplicationHandler {
               "GET, POST";
           case "leaves", "records", "mark", "tombstones", "expiring", "mirrors" -> "GET";
           case "record" -> "GET, PUT";
-          case "fetch", "entries", "heads", "merge", "forget", "in-touch", "queued", "references" ->
-              "POST";
+          case "fetch", "entries", "heads", "containers" -> "POST";
+          case "merge", "forget", "in-touch", "queued", "references" -> "POST";
           default -> null;
         };
     return methods == null

@@ -124,7 +124,8 @@ final class IndexedTombstones implements Tombstones {
           new TombstoneIndex.Position(
               given.getInt(), ObjectKey.whole(wanted.policy(), RecordName.read(given)));
     }
-    TombstoneIndex.Page page = byTime.upTo(wanted.policy(), wanted.before(), position, limit);
+    TombstoneIndex.Page page =
+        byTime.upTo(wanted.policy(), wanted.since(), wanted.before(), position, limit);
     return new Page(
         lapsedAmong(page.entries(), wanted, mark),
         Optional.ofNullable(page.next())
@@ -172,6 +173,7 @@ final class IndexedTombstones implements Tombstones {
       IndexEntry entry = found.entry();
       ObjectClocks clocks = entry.clocks();
       if (clocks != null
+          && !wanted.since().isAfter(clocks.newest())
           && wanted.before().isAfter(clocks.newest())
           && mark.covers(entry.record())) {
         lapsed.add(new IndexedObject(found.key(), clocks, entry.sequence(), entry.due() != 0));

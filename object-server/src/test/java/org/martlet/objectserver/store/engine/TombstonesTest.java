@@ -59,7 +59,7 @@ class TombstonesTest {
   }
 
   private static Tombstones.Wanted before(DeviceStore store, long ticks) {
-    return new Tombstones.Wanted(0, Samples.at(ticks), store.tombstones().mark());
+    return new Tombstones.Wanted(0, Timestamp.ZERO, Samples.at(ticks), store.tombstones().mark());
   }
 
   private static List<ObjectKey> lapsed(DeviceStore store, Tombstones.Wanted wanted)
@@ -79,6 +79,22 @@ class TombstonesTest {
 
   private static List<ObjectKey> keys(int from, int to) {
     return IntStream.range(from, to).mapToObj(n -> Samples.key(2 * n)).toList();
+  }
+
+  @Test
+  void theHoursBeforeASpanAreNotRead() throws IOException {
+    try (LogDeviceStore store = open()) {
+      assertThat(lapsed(store, 1)).isEmpty();
+      submit(store, 0, 100, n -> Samples.delete(n, HOUR));
+      submit(store, 100, 101, n -> Samples.delete(n, 5 * HOUR + 1));
+      submit(store, 101, 102, n -> Samples.delete(n, 5 * HOUR + 2));
+      var span =
+          new Tombstones.Wanted(
+              0, Samples.at(5 * HOUR + 2), Samples.at(6 * HOUR), store.tombstones().mark());
+      read.set(0);
+      assertThat(lapsed(store, span)).isEqualTo(keys(101, 102));
+      assertThat(read.get()).isEqualTo(2);
+    }
   }
 
   @Test
@@ -238,7 +254,8 @@ class TombstonesTest {
     try (LogDeviceStore store = open()) {
       submit(store, 0, 3, n -> Samples.delete(n, 1));
       Tombstones.Wanted wanted = before(store, HOUR);
-      assertThatThrownBy(() -> lapsed(store, new Tombstones.Wanted(0, wanted.before(), "abc")))
+      assertThatThrownBy(
+              () -> lapsed(store, new Tombstones.Wanted(0, wanted.since(), wanted.before(), "abc")))
           .isInstanceOf(IllegalArgumentException.class);
       for (int i = 0; i < 500; i++) {
         byte[] position = new byte[36 + random.nextInt(3)];

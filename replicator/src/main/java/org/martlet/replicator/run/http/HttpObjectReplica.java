@@ -9,6 +9,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
+import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.DeviceCalls;
@@ -18,6 +19,7 @@ import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
+import org.martlet.common.replication.HashList;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -79,10 +81,13 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
 
   @Override
   public Page<RecordEntry> tombstones(
-      Timestamp before, String mark, Optional<String> from, int limit) throws ReplicaFault {
+      Timestamp since, Timestamp before, String mark, Optional<String> from, int limit)
+      throws ReplicaFault {
     return calls()
         .get(
             path("/replication/tombstones", "before", before.internal(), "mark", mark)
+                + "&since="
+                + since.internal()
                 + "&limit="
                 + limit
                 + "&from="
@@ -92,6 +97,16 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
                 Page.of(
                     RecordList.decode(answer.body()),
                     Optional.ofNullable(answer.headers().get(BackendHeaders.NEXT_TOMBSTONE))));
+  }
+
+  @Override
+  public List<ObjectHash> containers(List<RecordName> names) throws ReplicaFault {
+    return calls()
+        .post(
+            path("/replication/containers"),
+            NameList.encode(names),
+            HashList.MAX_BYTES,
+            answer -> HashList.decode(answer.body()));
   }
 
   private String recordsPath(RecordRange range, int limit) {
