@@ -27,7 +27,8 @@ public record BlockDevices(Path sysfs) {
   public DiskKind kindOf(Path directory) {
     try {
       Path numbered = numbered((Long) Files.getAttribute(directory, "unix:dev"));
-      return kindAt(Files.exists(numbered) ? numbered : mountedAt(directory));
+      return kindAt(
+          Files.exists(numbered) ? numbered : named(Files.getFileStore(directory).name()));
     } catch (IOException | UncheckedIOException | UnsupportedOperationException e) {
       return DiskKind.SSD;
     }
@@ -40,10 +41,16 @@ public record BlockDevices(Path sysfs) {
     return sysfs.resolve("dev/block/" + major + ":" + minor);
   }
 
-  /// Btrfs has numbers of its own, but its mount names one of its disks.
-  private Path mountedAt(Path directory) throws IOException {
-    Path source = Path.of(Files.getFileStore(directory).name()).toRealPath();
-    return sysfs.resolve("class/block/" + source.getFileName());
+  /// Btrfs has numbers of its own, but its mount names one of its disks. That name need not
+  /// exist here: a service with `PrivateDevices` has no disks in `/dev`.
+  Path named(String source) throws IOException {
+    for (Path device : entriesOf(sysfs.resolve("class/block"))) {
+      if (source.equals("/dev/mapper/" + text(device.resolve("dm/name")))) {
+        return device;
+      }
+    }
+    Path node = Files.exists(Path.of(source)) ? Path.of(source).toRealPath() : Path.of(source);
+    return sysfs.resolve("class/block/" + node.getFileName());
   }
 
   /// A partition is of its disk's kind. LVM, RAID and dm-crypt rotate if any disk below them does.

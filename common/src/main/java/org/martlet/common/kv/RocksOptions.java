@@ -111,6 +111,8 @@ final class RocksOptions {
   /// lookup takes one read, and none for most absent keys.
   private static BlockBasedTableConfig table(Cache cache) {
     return new BlockBasedTableConfig()
+        // A later default of RocksDB would close the way back to earlier releases.
+        .setFormatVersion(7)
         .setBlockCache(cache)
         .setCacheIndexAndFilterBlocks(true)
         .setCacheIndexAndFilterBlocksWithHighPriority(true)

@@ -84,4 +84,15 @@ class BlockDevicesTest {
   void numbersOverAByteAreTakenApartAsByTheCLibrary() {
     assertThat(new BlockDevices(sysfs).numbered(0x11032c)).hasFileName("259:300");
   }
+
+  @Test
+  void theSourceOfAMountIsFoundWithoutItsNodeInDev() throws IOException {
+    Path all = Files.createDirectories(sysfs.resolve("class/block"));
+    Path plain = Files.createSymbolicLink(all.resolve("sdzz"), disk("sdzz", 1, "ATA"));
+    Path mapped = Files.createSymbolicLink(all.resolve("dm-7"), stacked("dm-7", plain));
+    Files.writeString(Files.createDirectory(mapped.resolve("dm")).resolve("name"), "vault\n");
+
+    assertThat(new BlockDevices(sysfs).named("/dev/sdzz")).isEqualTo(plain);
+    assertThat(new BlockDevices(sysfs).named("/dev/mapper/vault")).isEqualTo(mapped);
+  }
 }
