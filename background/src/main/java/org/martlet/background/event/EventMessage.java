@@ -2,6 +2,7 @@ package org.martlet.background.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.common.collect.ImmutableMap;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -23,6 +24,9 @@ import tools.jackson.databind.annotation.JsonNaming;
 ///
 /// - Source: Amazon's page "Event message structure".
 final class EventMessage {
+  /// Amazon's address for what the store does by itself. Libraries refuse an empty one.
+  private static final String NO_CLIENT = "s3.amazonaws.com";
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -70,8 +74,8 @@ final class EventMessage {
             TIME.format(event.time()),
             note.kind().text(),
             Map.of("principalId", note.user()),
-            Map.of("sourceIPAddress", note.address()),
-            Map.of("x-amz-request-id", note.request()),
+            Map.of("sourceIPAddress", note.address().isEmpty() ? NO_CLIENT : note.address()),
+            ImmutableMap.of("x-amz-request-id", note.request(), "x-amz-id-2", note.request()),
             new S3("1.0", note.rule(), bucket, object(event, note, etags)));
     Object message =
         switch (format) {

@@ -15,7 +15,11 @@ import org.martlet.common.model.Timestamp;
 
 class EventMessageTest {
   private static String message(String listedEtag, SealedEtags etags) {
-    EventNote note = new EventNote(EventKind.CREATED_BY_PUT, "r", "audit", "u", "a", "tx");
+    return message("a", listedEtag, etags);
+  }
+
+  private static String message(String address, String listedEtag, SealedEtags etags) {
+    EventNote note = new EventNote(EventKind.CREATED_BY_PUT, "r", "audit", "u", address, "tx");
     QueuedEvent event =
         new QueuedEvent(
             "id",
@@ -35,5 +39,11 @@ class EventMessageTest {
     SealedEtags keyless = (object, etag) -> Optional.empty();
     assertThat(message(row, keyless)).contains("\"size\":5").doesNotContain("eTag", "sealed");
     assertThat(message("plain", keyless)).contains("\"eTag\":\"plain\"");
+  }
+
+  @Test
+  void anEventWithoutAClientHasAmazonsAddress() {
+    assertThat(message("", "plain", (object, etag) -> Optional.empty()))
+        .contains("\"sourceIPAddress\":\"s3.amazonaws.com\"");
   }
 }
