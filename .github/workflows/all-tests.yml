@@ -11,7 +11,13 @@ permissions:
   contents: read
 
 jobs:
+  downloads:
+    uses: ./.github/workflows/test.yml
+    with:
+      downloads: true
+
   gate:
+    needs: downloads
     uses: ./.github/workflows/test.yml
 
   # The suites make their images of what Maven has built. This one is built as the README says.
@@ -37,7 +43,7 @@ jobs:
         run: echo "suites=$(bash -c '. .ci/suites.sh && all_suites' | jq -cnR '[inputs]')" >>"$GITHUB_OUTPUT"
 
   suite:
-    needs: list
+    needs: [list, downloads]
     strategy:
       fail-fast: false
       matrix:

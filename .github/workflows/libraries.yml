@@ -28,7 +28,7 @@ jobs:
           jq '{dependencies: [.components[] | select(.group // "" | test("webjars|mvnpm")) | {(.name): .version}] | add}' \
             target/notices/martlet.cdx.json >target/notices/package.json
           npm install --prefix target/notices --package-lock-only --ignore-scripts
-      - uses: google/osv-scanner-action/osv-scanner-action@v2.3.8
+      - uses: google/osv-scanner-action/osv-scanner-action@v2.6.0
         with:
           scan-args: |-
             --lockfile=target/notices/martlet.cdx.json

@@ -8,6 +8,10 @@ on:
         description: A suite of .ci/suites; without one, the gate
         type: string
         default: ""
+      downloads:
+        description: Only fill the cache of Maven's downloads for the other jobs
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -39,7 +43,19 @@ jobs:
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3
+      # Maven Central answers 429 if many jobs download everything at once.
+      - uses: actions/cache@v6
+        id: cache
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('pom.xml', '*/pom.xml') }}
+          restore-keys: maven-
+      - name: Download
+        if: inputs.downloads && steps.cache.outputs.cache-hit != 'true'
+        # Maven fetches its test runners only when it runs a test.
+        run: mvn -B --no-transfer-progress verify -Dtest=TrustedProxiesTest -Dit.test=TableFormatIT
       - name: Test
+        if: ${{ !inputs.downloads }}
         # Shorter than the job, so that the reports are uploaded.
         timeout-minutes: 135
         env:
