@@ -220,6 +220,45 @@ class S3PolicyIT {
     expect(nobody.ask("GET", "/photos/a", "", headers), 403, "AccessDenied");
   }
 
+  private static String byAddress(String effect, String operator, String value) {
+    return """
+        "Effect": "%s", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::photos/*",
+        "Condition": {"%s": {"aws:SourceIp": %s}}"""
+        .formatted(effect, operator, value);
+  }
+
+  private void expectFrom(String hop, int status) throws Exception {
+    assertThat(reader.ask("GET", "/photos/a", "", "X-Forwarded-For", hop).statusCode())
+        .as("S3 from " + hop)
+        .isEqualTo(status);
+    assertThat(swift("GET", "/a", "test:reader", "reading", "X-Forwarded-For", hop))
+        .as("Swift from " + hop)
+        .isEqualTo(status);
+  }
+
+  @Test
+  void noSpellingOfAnAddressPassesADeny() throws Exception {
+    String ranges = "[\"192.0.2.0/24\", \"2001:db8::/32\"]";
+    String all =
+        "\"Effect\": \"Allow\", \"Principal\": \"*\", \"Action\": \"s3:GetObject\", " + BOTH;
+    policy(all, byAddress("Deny", "IpAddress", ranges));
+    for (String hop :
+        new String[] {"unknown", "_hidden", "192.0.2.7:51234", "[2001:db8::7%eth0]:51234"}) {
+      expectFrom(hop, 403);
+    }
+    expectFrom("198.51.100.7:51234", 200);
+
+    policy(all, byAddress("Deny", "NotIpAddress", ranges));
+    expectFrom("192.0.2.7:51234", 200);
+    for (String operator :
+        new String[] {"NotIpAddress", "ForAnyValue:NotIpAddress", "IpAddressIfExists"}) {
+      policy(all, byAddress("Deny", operator, ranges));
+      expectFrom("unknown", 403);
+      policy(byAddress("Allow", operator, ranges));
+      expectFrom("unknown", 403);
+    }
+  }
+
   private static String ownership(String value) {
     return "<OwnershipControls><Rule><ObjectOwnership>"
         + value

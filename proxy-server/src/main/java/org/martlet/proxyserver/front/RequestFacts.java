@@ -13,7 +13,8 @@ record RequestFacts(RequestContext request) implements PolicyRequest.Facts {
   @Override
   public @Nullable String of(String key) {
     return switch (key) {
-      case "aws:sourceip" -> request.source().map(RequestFacts::text).orElse(null);
+      case "aws:sourceip" ->
+          request.source().map(RequestFacts::text).orElse(PolicyRequest.UNKNOWN_ADDRESS);
       case "aws:securetransport" -> Boolean.toString(request.isSecure());
       case "aws:currenttime", "aws:epochtime" -> Long.toString(request.start().getEpochSecond());
       case "s3:tlsversion" -> request.tlsVersion().orElse(null);

@@ -25,6 +25,9 @@ public record PolicyRequest(
   /// objects whose names begin with its value, also for future ones.
   public static final String EACH_FROM = "each from";
 
+  /// The value of `aws:SourceIp` for a client who could be at any address.
+  public static final String UNKNOWN_ADDRESS = "unknown";
+
   private static final int LONGEST_VARIABLE = 1024;
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
@@ -153,9 +156,12 @@ public record PolicyRequest(
         : List.of(Long.toString(Math.ceilDiv(until - now, DAY)));
   }
 
-  /// Whether the sender may have values that its session lacks. Then a denial applies, and a grant
-  /// does not.
+  /// Whether the client's address is unknown, or the sender may have values that its session lacks.
+  /// Then a denial applies, and a grant does not.
   boolean lacks(ConditionKey key) {
+    if (key.type() == ConditionKey.Type.ADDRESS) {
+      return UNKNOWN_ADDRESS.equals(facts.of(key.name()));
+    }
     return key.type() == ConditionKey.Type.CLAIM
         && sender.filter(who -> MissingFacts.has(who.grants().facts(), key.name())).isPresent();
   }

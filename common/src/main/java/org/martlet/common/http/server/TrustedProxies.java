@@ -3,6 +3,8 @@ package org.martlet.common.http.server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
@@ -15,6 +17,8 @@ public final class TrustedProxies {
   public static final TrustedProxies NONE = new TrustedProxies(List.of(), List.of());
 
   private static final String HTTPS = "https";
+  private static final Pattern WITH_PORT =
+      Pattern.compile("\\[([^\\]]+)\\](?::[0-9]+)?|([0-9.]+):[0-9]+");
 
   private final List<String> addresses;
   private final List<AddressRange> ranges;
@@ -53,6 +57,7 @@ public final class TrustedProxies {
 
   /// The origin of a request: the client of the outermost trusted proxy.
   ///
+  /// @param address null if a trusted proxy reports a text that is not an address
   /// @param isSecure whether that connection uses TLS
   public record Origin(@Nullable InetAddress address, boolean isSecure) {}
 
@@ -66,11 +71,18 @@ public final class TrustedProxies {
         protocols.isEmpty() ? isSecure : protocols.stream().allMatch(HTTPS::equalsIgnoreCase);
     for (String hop : split(headers, "X-Forwarded-For").reversed()) {
       if (isTrusted(address)) {
-        // A text that is not an address gives no origin, and is in no range.
-        address = AddressRange.single(hop).orElse(null);
+        address = addressIn(hop);
       }
     }
     return new Origin(address, wasSecure);
+  }
+
+  /// Leaves out the port and the zone. Returns null for a text such as `unknown`.
+  private static @Nullable InetAddress addressIn(String hop) {
+    Matcher wrapped = WITH_PORT.matcher(hop);
+    String host = wrapped.matches() ? wrapped.group(hop.startsWith("[") ? 1 : 2) : hop;
+    int zone = host.indexOf('%');
+    return AddressRange.single(zone < 0 ? host : host.substring(0, zone)).orElse(null);
   }
 
   private static List<String> split(Headers headers, String name) {

@@ -28,6 +28,18 @@ class TrustedProxiesTest {
     "10.0.0.7, 10.1.2.3, https, 10.1.2.3, true",
     "10.0.0.7, '192.0.2.1, unknown', https, , true",
     "10.0.0.7, '', https, 10.0.0.7, true",
+    // Some proxies add the port, and some the zone.
+    "10.0.0.7, 192.0.2.1:51234, '', 192.0.2.1, false",
+    "10.0.0.7, '192.0.2.1:1, 10.1.2.3:443', '', 192.0.2.1, false",
+    "10.0.0.7, [2001:db8::7]:51234, '', 2001:db8::7, false",
+    "10.0.0.7, [2001:db8::7], '', 2001:db8::7, false",
+    "10.0.0.7, 2001:db8::7:443, '', 2001:db8::7:443, false",
+    "10.0.0.7, fe80::7%nowhere0, '', fe80::7, false",
+    "10.0.0.7, [fe80::7%25eth0]:80, '', fe80::7, false",
+    "10.0.0.7, [::ffff:192.0.2.1]:80, '', 192.0.2.1, false",
+    "10.0.0.7, 2001:db8::7:51234, '', , false",
+    "10.0.0.7, 192.0.2.1:http, '', , false",
+    "10.0.0.7, [2001:db8::7, '', , false",
   })
   void onlyATrustedProxyIsBelieved(
       String peer, String hops, String protocol, @Nullable String from, boolean isSecure) {
