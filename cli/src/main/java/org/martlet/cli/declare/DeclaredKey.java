@@ -60,7 +60,17 @@ record DeclaredKey(int line, String user, String id, Secret secret, KeyPropertie
       Disabling.add(
           plan, this, !isDisabled, () -> plan.api().setKeyDisabled(id, !isDisabled, true));
     }
-    Change change = change(plan, wanted);
+    Change change;
+    try {
+      change = change(plan, wanted);
+    } catch (Refused e) {
+      // A key that has the id now is not the file's, and must not gain the rights that it gives.
+      if (!e.isOfRevokedKey() || listed.isPresent()) {
+        throw e;
+      }
+      plan.warn(line, subject() + " was revoked, and is not created: give it a new id or secret");
+      return;
+    }
     List<String> after = new ArrayList<>(KeyProperties.words(wanted));
     Plan.Action action = () -> store(plan.api(), change);
     if (change == Change.CREATED) {

@@ -71,7 +71,8 @@ public class ImportCommand extends PlanCommand {
 
   @Option(
       names = "--again",
-      description = "Also create what an earlier import created, and was removed or revoked since.")
+      description =
+          "Also create what an earlier import created, and was removed since. Revoked keys stay away.")
   private boolean again;
 
   @Mixin private NamedLogin login = new NamedLogin();

@@ -187,7 +187,7 @@ final class ImportedKeys {
       run.api().importKey(new AccessKeys.Import(pair, wanted, false, true));
       return Optional.empty();
     } catch (Refused e) {
-      if (!Set.of(400, 404, 409).contains(e.status())) {
+      if (!Set.of(400, 404, 409).contains(e.status()) && !e.isOfRevokedKey()) {
         throw e;
       }
       return Optional.ofNullable(e.getMessage()).filter(any -> e.status() != 404);

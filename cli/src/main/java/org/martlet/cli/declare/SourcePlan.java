@@ -90,7 +90,7 @@ public final class SourcePlan {
     @Option(
         names = "--again",
         description =
-            "Also create the buckets, settings, users and keys that were removed here after an earlier import, and open buckets whose import has ended.")
+            "Also create the buckets, settings and users that were removed here after an earlier import, and open buckets whose import has ended.")
     private boolean again;
   }
 

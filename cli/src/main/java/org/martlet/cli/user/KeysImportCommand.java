@@ -86,6 +86,9 @@ final class KeysImportCommand extends LoginCommand {
           "Also import keys whose limits in the file cannot be kept, and let --replace remove limits.")
   private boolean dropLimits;
 
+  @Option(names = "--again", description = "Also import keys that were revoked.")
+  private boolean again;
+
   @Option(names = "--json", description = "Print one JSON object per line, one for each key.")
   private boolean json;
 
@@ -105,14 +108,7 @@ final class KeysImportCommand extends LoginCommand {
       warn(entry.place(), entry.limits().lost().stream().map(lost -> "dropped: " + lost).toList());
     }
     for (KeyList.Entry entry : all) {
-      String change =
-          !entry.isActive()
-              ? "skipped"
-              : switch (send(api, entry, false)) {
-                case CREATED -> "imported";
-                case REPLACED -> "replaced";
-                case UNCHANGED -> "unchanged";
-              };
+      String change = entry.isActive() ? send(api, entry, false) : "skipped";
       String key = entry.pair().id();
       out.println(
           json
@@ -170,8 +166,8 @@ final class KeysImportCommand extends LoginCommand {
     }
   }
 
-  private AccessKeys.Change send(UserApi api, KeyList.Entry entry, boolean dryRun)
-      throws UserApi.Refused {
+  /// Returns what becomes of the key, in one word.
+  private String send(UserApi api, KeyList.Entry entry, boolean dryRun) throws UserApi.Refused {
     KeyLimits limits = entry.limits();
     AccessKeys.Wanted wanted =
         new AccessKeys.Wanted(
@@ -181,8 +177,17 @@ final class KeysImportCommand extends LoginCommand {
             readOnly || limits.readOnly(),
             limits.policy());
     try {
-      return api.importKey(new AccessKeys.Import(entry.pair(), wanted, replace, dryRun));
+      var key = new AccessKeys.Import(entry.pair(), wanted, replace, dryRun, again);
+      return switch (api.importKey(key)) {
+        case CREATED -> "imported";
+        case REPLACED -> "replaced";
+        case UNCHANGED -> "unchanged";
+      };
     } catch (UserApi.Refused e) {
+      if (file != null && e.isOfRevokedKey()) {
+        warn(entry.place(), dryRun ? List.of(String.valueOf(e.getMessage())) : List.of());
+        return "skipped";
+      }
       throw file == null
           ? e
           : new UserApi.Refused(e.status(), entry.place() + ": " + e.getMessage());

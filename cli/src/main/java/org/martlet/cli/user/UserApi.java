@@ -39,6 +39,7 @@ import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keys.KeyPair;
 import org.martlet.proxyserver.auth.operator.AccountKeys;
+import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.storageservice.policy.IdentityPolicy;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -68,6 +69,11 @@ public final class UserApi implements AutoCloseable {
     public Refused(int status, String message) {
       super(message);
       this.status = status;
+    }
+
+    /// Whether an import would have brought back a revoked access key.
+    public boolean isOfRevokedKey() {
+      return status == ApiCode.KEY_REVOKED.status();
     }
 
     /// That of HTTP.
@@ -166,6 +172,7 @@ public final class UserApi implements AutoCloseable {
             key.pair().secret(),
             key.replace(),
             key.dryRun(),
+            key.again(),
             wanted.admin());
     String change = call(KeyRequests.CREATE, None.NONE, asked).change();
     return Enums.getIfPresent(AccessKeys.Change.class, change.toUpperCase(Locale.ROOT))

@@ -260,7 +260,10 @@ class ImportsPropertyIT {
     assertThat(rightsHere("later", List.of("later-ann", "later-bob"))).isEmpty();
 
     operator.users("enable", "later:later-ann");
-    assertThat(imports(source, "--again")).contains("was enabled here", "1 change made");
+    assertThat(imports(source, "--again")).contains("was enabled here", "later-bob was revoked");
+    assertThat(rightsHere("later", List.of("later-bob"))).isEmpty();
+    String secret = file(Clients.secretOf("later-bob"));
+    operator.keys("import", "later:later-bob", "later-bob", "--secret-file", secret, "--again");
     assertThat(rightsHere("later", List.of("later-ann", "later-bob"))).hasSize(12);
   }
 

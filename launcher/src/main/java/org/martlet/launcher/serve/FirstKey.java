@@ -62,7 +62,8 @@ record FirstKey(UserApi api, Function<String, Optional<Signing>> stored, String 
         limited
             .map(old -> new Wanted(login, GIVEN, old.expires(), old.readOnly(), old.policy()))
             .orElse(new Wanted(login, GIVEN, Optional.empty(), false).withAdmin(true));
-    api.importKey(new AccessKeys.Import(key, wanted, true, false));
+    // The variables are how an operator gets back in, so they also count after a revocation.
+    api.importKey(new AccessKeys.Import(key, wanted, true, false, true));
   }
 
   /// Whether an earlier start has stored this very key, and nobody has limited it.

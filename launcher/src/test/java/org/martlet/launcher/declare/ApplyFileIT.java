@@ -3,6 +3,7 @@ package org.martlet.launcher.declare;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.declare.Account;
 import org.martlet.cli.declare.Setting;
+import org.martlet.cli.user.KeysCommand;
 import org.martlet.cli.user.ProxyClient.Call;
 import org.martlet.cli.user.UserApi;
 import org.martlet.common.http.Headers;
@@ -94,6 +96,53 @@ class ApplyFileIT {
     machine.api.revoke("app");
     assertThat(machine.apply(0, rotated + "expires = 2001-01-01")).contains("is not created");
     assertThat(machine.api.keys("keys:ann")).isEmpty();
+  }
+
+  private static String keyOf(String account, String secret) {
+    return "[[user]]\nname = '%s:ann'\n[[key]]\nuser = '%1$s:ann'\nid = '%1$s'\nsecret = '%s'\n"
+        .formatted(account, secret);
+  }
+
+  @Test
+  void aRevokedKeyStaysAwayAndTheRestOfTheFileApplies() throws Exception {
+    String leaked = keyOf("leak", "the leaked one");
+    machine.apply(0, leaked);
+    machine.api.revoke("leak");
+
+    assertThat(machine.apply(0, leaked + bucket("leak"))).contains("was revoked", "+ bucket leak");
+    assertThat(machine.signed("leak", "the leaked one", "GET", "/")).isEqualTo(403);
+
+    machine.apply(0, keyOf("leak", "a new one"));
+    assertThat(machine.apply(1, leaked)).contains("was revoked");
+    assertThat(machine.keys().find("leak").orElseThrow().secret()).isEqualTo("a new one");
+  }
+
+  @Test
+  void theKeysOfARemovedUserStayAway() throws Exception {
+    String file = keyOf("gone", "long enough");
+    machine.apply(0, file);
+    machine.api.removeUser("gone:ann", false);
+
+    assertThat(machine.apply(0, file)).contains("was revoked");
+    assertThat(machine.api.keys("gone")).isEmpty();
+  }
+
+  @Test
+  void aListImportsARevokedKeyOnlyOnRequest(@TempDir Path files) throws Exception {
+    machine.apply(0, keyOf("listed", "long-enough-1"));
+    machine.api.revoke("listed");
+    String list =
+        Files.writeString(
+                files.resolve("keys"),
+                "listed:ann listed long-enough-1\nlisted:ann listed2 long-enough-2\n")
+            .toString();
+
+    assertThat(machine.run(0, new KeysCommand(), List.of("import", "--file", list), ""))
+        .contains("was revoked", "listed of listed:ann is skipped", "listed2 of listed:ann is imp");
+    assertThat(machine.keys().find("listed")).isEmpty();
+
+    machine.run(0, new KeysCommand(), List.of("import", "--file", list, "--again"), "");
+    assertThat(machine.keys().find("listed")).isPresent();
   }
 
   @Test

@@ -122,6 +122,9 @@ class ImportIT {
     assertThat(imported("golden", files, "--root", "boss"))
         .contains("key backup: it was removed after an earlier import")
         .endsWith("Nothing to change.\n");
+    assertThat(imported("golden", files, "--root", "boss", "--again"))
+        .contains("The access key backup was revoked")
+        .endsWith("Nothing to change.\n");
   }
 
   @Test

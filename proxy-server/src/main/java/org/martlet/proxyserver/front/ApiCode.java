@@ -23,6 +23,7 @@ public enum ApiCode {
   ALREADY_EXISTS(409, "The name is taken."),
   IN_USE(409, "Something else still needs it."),
   LIMIT_EXCEEDED(409, "There would be too many."),
+  KEY_REVOKED(410, "The import would bring back a revoked access key."),
   TOO_LARGE(413, "The body is too long."),
   TOO_MANY_REQUESTS(429, "There were too many attempts: wait, and try again."),
   INTERNAL_ERROR(500, "The proxy has failed: its log has the request's id."),

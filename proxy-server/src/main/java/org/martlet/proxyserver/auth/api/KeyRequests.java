@@ -105,7 +105,7 @@ public record KeyRequests(KeyAdministration keys) {
 
   /// A request with any of these is an import, even if it is null or false.
   private static final Set<String> OF_IMPORT =
-      Set.of("access_key_id", "secret_access_key", "replace", "dry_run");
+      Set.of("access_key_id", "secret_access_key", "replace", "dry_run", "again");
 
   /// @param of `account:user`, an account, or an empty text for all; absent for the sender
   public record Query(Optional<String> of, @OrEmpty String after, Optional<Integer> limit) {}
@@ -193,6 +193,7 @@ public record KeyRequests(KeyAdministration keys) {
       @OrEmpty String secretAccessKey,
       @OrEmpty boolean replace,
       @OrEmpty boolean dryRun,
+      @OrEmpty boolean again,
       @OrEmpty boolean admin) {
     /// For a key that the proxy makes.
     public NewKey(
@@ -202,7 +203,19 @@ public record KeyRequests(KeyAdministration keys) {
         boolean readOnly,
         Optional<String> policy,
         boolean disabled) {
-      this(user, description, expires, readOnly, policy, disabled, "", "", false, false, false);
+      this(
+          user,
+          description,
+          expires,
+          readOnly,
+          policy,
+          disabled,
+          "",
+          "",
+          false,
+          false,
+          false,
+          false);
     }
 
     public NewKey withAdmin(boolean state) {
@@ -217,6 +230,7 @@ public record KeyRequests(KeyAdministration keys) {
           secretAccessKey,
           replace,
           dryRun,
+          again,
           state);
     }
   }
@@ -278,7 +292,8 @@ public record KeyRequests(KeyAdministration keys) {
     AccessKeys.Imported done =
         keys.importKey(
             Calls.manager(call),
-            new AccessKeys.Import(pair, wanted(asked, call.by()), asked.replace, asked.dryRun));
+            new AccessKeys.Import(
+                pair, wanted(asked, call.by()), asked.replace, asked.dryRun, asked.again));
     if (done.change() != AccessKeys.Change.CREATED || asked.dryRun) {
       call.respondWith(200);
     }

@@ -45,6 +45,7 @@ public final class AccessKeys implements Authenticator {
   private static final Pattern OF_KEYSTONE = Pattern.compile("[0-9a-f]{32}");
 
   private final KeyStore store;
+  private final RevokedKeys revoked;
   private final KnownEntries<Opened> known;
 
   /// Anybody can make up ids that look imported: they must not push the others out.
@@ -71,6 +72,9 @@ public final class AccessKeys implements Authenticator {
     /// The account that holds them.
     String ACCOUNT = ".users";
 
+    /// The container for what has been revoked. It may use the reserve of a full disk.
+    String REVOCATIONS = "revocations";
+
     /// @param account one of the cluster's own accounts
     SmallObjects in(String account, String container);
   }
@@ -84,6 +88,7 @@ public final class AccessKeys implements Authenticator {
       Environment around) {
     SmallObjects objects = place.in(Place.ACCOUNT, CONTAINER);
     this.store = new KeyStore(objects, sealing, around.random());
+    this.revoked = new RevokedKeys(place.in(Place.ACCOUNT, Place.REVOCATIONS), sealing);
     this.known =
         new KnownEntries<>(
             store::find, Opened::memory, objects, config, around.executor(), around.ticker());
@@ -368,7 +373,13 @@ public final class AccessKeys implements Authenticator {
   ///
   /// @param replace whether the user's key with that id may get another secret or other properties
   /// @param dryRun whether only to tell what would change
-  public record Import(KeyPair pair, Wanted wanted, boolean replace, boolean dryRun) {}
+  /// @param again whether a revoked key may come back
+  public record Import(
+      KeyPair pair, Wanted wanted, boolean replace, boolean dryRun, boolean again) {
+    public Import(KeyPair pair, Wanted wanted, boolean replace, boolean dryRun) {
+      this(pair, wanted, replace, dryRun, false);
+    }
+  }
 
   /// What an import does.
   public enum Change {
@@ -388,12 +399,14 @@ public final class AccessKeys implements Authenticator {
     }
     AccessKey stated = key(given.pair().id(), given.wanted());
     Optional<Opened> found = store.find(stated.id());
-    boolean staysAdmin =
-        !stated.isLimited()
-            && found
-                .filter(old -> old.key().admin())
-                .flatMap(Opened::secret)
-                .equals(Optional.of(given.pair().secret()));
+    boolean hasSecret = found.flatMap(Opened::secret).equals(Optional.of(given.pair().secret()));
+    if (!hasSecret && !given.again() && revoked.includes(given.pair(), found.isPresent())) {
+      throw new ApiException(
+          ApiCode.KEY_REVOKED,
+          "The access key %s was revoked: give it a new id or secret, or bring it back with 'martlet keys import --again'."
+              .formatted(stated.id()));
+    }
+    boolean staysAdmin = hasSecret && !stated.isLimited() && found.orElseThrow().key().admin();
     AccessKey key =
         (staysAdmin ? stated.marked() : stated)
             .withDisabled(
@@ -441,6 +454,9 @@ public final class AccessKeys implements Authenticator {
 
   private boolean put(AccessKey key, String secret, Optional<Opened> found)
       throws InterruptedException {
+    if (found.flatMap(Opened::secret).filter(old -> !old.equals(secret)).isPresent()) {
+      revoked.remember(found.get(), RevokedKeys.Fate.REPLACED);
+    }
     try {
       return store.put(key, secret, found);
     } finally {
@@ -564,7 +580,7 @@ public final class AccessKeys implements Authenticator {
 
   /// Revokes a key, and returns when no proxy accepts it any more.
   public void revoke(Principal by, String id) throws InterruptedException {
-    remove(List.of(managed(by, id).key()));
+    remove(List.of(managed(by, id)));
   }
 
   public AccessKey get(Principal by, String id) throws InterruptedException {
@@ -611,13 +627,14 @@ public final class AccessKeys implements Authenticator {
   }
 
   /// A removal that fails may have taken effect, and its repetition would not find the key.
-  private void remove(List<AccessKey> keys) throws InterruptedException {
+  private void remove(List<Opened> keys) throws InterruptedException {
     try {
-      for (AccessKey key : keys) {
-        store.remove(key);
+      for (Opened found : keys) {
+        revoked.remember(found, RevokedKeys.Fate.REVOKED);
+        store.remove(found.key());
       }
     } finally {
-      forgetEverywhere(keys.stream().map(AccessKey::id).toList());
+      forgetEverywhere(keys.stream().map(found -> found.key().id()).toList());
     }
   }
 
@@ -649,15 +666,15 @@ public final class AccessKeys implements Authenticator {
   /// @param user `account:user`
   /// @return how many there were
   public int revokeAll(String user) throws InterruptedException {
-    int revoked = 0;
+    int count = 0;
     Optional<String> after = Optional.of("");
     while (after.isPresent()) {
       SmallObjects.Page<Opened> page = store.list(one(user), after.get(), MANY);
-      remove(page.found().stream().map(Opened::key).toList());
-      revoked += page.found().size();
+      remove(page.found());
+      count += page.found().size();
       after = page.last();
     }
-    return revoked;
+    return count;
   }
 
   /// Makes sure that a text names one user: an account alone would mean all its users.

@@ -94,6 +94,9 @@ public final class KeyAdministration {
   public AccessKeys.Imported importKey(Manager manager, AccessKeys.Import given)
       throws InterruptedException {
     audit(manager, "key:Import", given.pair().id(), given.wanted());
+    if (given.again()) {
+      manager.audit().detail("again", true);
+    }
     if (given.dryRun()) {
       manager.audit().changesNothing();
     }

@@ -86,6 +86,42 @@ class ImportedKeysTest {
     assertThat(keys.find("app").orElseThrow().secret()).isEqualTo("another one");
   }
 
+  private void assertRevoked(String user, String secret) {
+    assertThatThrownBy(() -> bring(user, "app", secret, true)).hasMessageContaining("was revoked");
+  }
+
+  @Test
+  void noSecretThatARevokedKeyHasHadComesBack() throws Exception {
+    bring("test:tester", "app", SECRET, false);
+    keys.replaceSecret("test:tester", "app", SECRET, "the second");
+    keys.revoke(operator, "app");
+
+    assertRevoked("test:tester", SECRET);
+    assertRevoked("test:tester", "the second");
+    assertRevoked("test2:tester2", "the second");
+    assertThat(bring("test:tester", "app", "the third", false)).isEqualTo(Change.CREATED);
+    assertRevoked("test:tester", "the second");
+  }
+
+  @Test
+  void aRevocationOutlastsItsSealingKey() throws Exception {
+    bring("test:tester", "app", SECRET, false);
+    keys.revoke(operator, "app");
+    fixture.sealing.change(List.of(new byte[32]));
+
+    assertRevoked("test:tester", SECRET);
+  }
+
+  @Test
+  void aRevokedKeyKeepsItsStoredName() throws Exception {
+    bring("test:tester", "app", "a golden secret", false);
+    keys.revoke(operator, "app");
+
+    assertThat(fixture.stored.all.keySet())
+        .containsExactly(
+            "key/app/REVOKED/6987b20af44f7eacf63d0d580eb06a48/61d4c5edd0396bc3207f3065d4e73847");
+  }
+
   @Test
   void aKeyNeverPassesToAnotherUser() throws Exception {
     String made =

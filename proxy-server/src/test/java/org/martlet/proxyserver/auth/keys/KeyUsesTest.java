@@ -54,13 +54,13 @@ class KeyUsesTest {
   }
 
   @Test
-  void aRevokedKeyLeavesNothingEvenIfARequestWasRunning() throws Exception {
+  void aRevokedKeyLeavesOnlyItsRevocationEvenIfARequestWasRunning() throws Exception {
     use.run();
     keys.revoke(user, id);
-    assertThat(fixture.stored.all).isEmpty();
+    assertThat(fixture.stored.all.keySet()).singleElement().asString().contains("/REVOKED/");
     fixture.now = fixture.now.plus(KeyUses.PRECISION);
     use.run();
-    assertThat(fixture.stored.all).isEmpty();
+    assertThat(fixture.stored.all.keySet()).singleElement().asString().contains("/REVOKED/");
   }
 
   @Test
