@@ -81,8 +81,9 @@ export async function resume() {
   throw new Refusal(401, inWords(401));
 }
 export async function signOut() {
-  await inTurn(() => action('POST', 'session/end')).catch(() => {});
+  const fault = await inTurn(() => action('POST', 'session/end')).then(() => null, caught => caught);
   enter(null);
+  return fault?.message ?? '';
 }
 
 // Encodes the slashes in a name, too: otherwise the browser would resolve "a/../b".

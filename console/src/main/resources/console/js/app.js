@@ -23,12 +23,12 @@ const TABS = new Map([
 ]);
 const tabOf = place => (TABS.has(place.page) ? place.page : 'files');
 
-function Top({ place, session }) {
+function Top({ place, session, warn }) {
   const leave = async () => {
     if (uploads.busy() && !confirm('Uploads are still running. They stop when you sign out.')) return;
     uploads.stopAll();
     await settle();
-    await signOut();
+    warn(await signOut());
     // The next user may not be allowed to see this place.
     go({}, true);
   };
@@ -54,9 +54,9 @@ function App() {
   useEffect(() => {
     document.title = session ? `${(Page === Files && place.container) || name} – Martlet` : 'Sign in – Martlet';
   }, [session, place.page, place.container]);
-  if (!session) return looking ? null : html`<${SignIn} refusal=${refusal} />`;
+  if (!session) return looking ? null : html`<${SignIn} key=${refusal} refusal=${refusal} />`;
   const account = place.account ?? session.account;
-  return html`<${Top} place=${place} session=${session} />
+  return html`<${Top} place=${place} session=${session} warn=${setRefusal} />
     <${Page} key=${`${session.user} ${account}`} place=${{ ...place, account }} session=${session} />
     <${Toasts} />`;
 }

@@ -114,7 +114,7 @@ export function Share({ close, context: { account, container }, name }) {
     <fieldset><legend>The link works for</legend><div class="choice">${SPANS.map(([text, seconds]) => choice('span', text, span === seconds, () => setSpan(seconds)))}</div></fieldset>
     <fieldset><legend>Who opens it</legend><div class="choice">${choice('how', 'saves the file', !inside, () => setInside(false))}${choice('how', 'sees it in the browser', inside, () => setInside(true))}</div></fieldset>
     ${wrong ? html`<p class="wrong" role="alert">${wrong}</p>` : link && html`<${CopyField} text=${link.url} label="Copy link" name="Link" />
-      <p>Whoever has this link can read the file until <b>${when(new Date(link.until * 1000))}</b>. You can end all links of the bucket under Settings.</p>`}
+      <p>Whoever has this link can read the file until <b>${when(new Date(link.until * 1000))}</b>. It ends earlier if you change your password or lose your access. You can end all links of the bucket under Settings.</p>`}
     <div class="end"><button type="button" onClick=${() => close()}>Done</button></div></${Dialog}>`;
 }
 

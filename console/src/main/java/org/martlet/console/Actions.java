@@ -11,6 +11,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -156,15 +157,16 @@ final class Actions {
     Matcher object = OBJECT.matcher(path);
     long until = given.until();
     long now = clock.instant().getEpochSecond();
-    if (user(server, entry).isEmpty()) {
+    Optional<Users.User> user = user(server, entry);
+    if (user.isEmpty()) {
       return told(401, "Sign in again.");
     }
     if (!object.matches() || until <= now || until > now + LONGEST_LINK) {
       return told(400, "A temporary URL needs an object, and an expiry within ten years.");
     }
-    String token = server.request().headers().getOr("X-Auth-Token", "");
+    String author = users.linkAuthor(user.get(), PercentCoding.decodeLeniently(path.split("/")[2]));
     return links
-        .link(server, token, object.group(1), path, until, given.shown())
+        .link(server, author, object.group(1), path, until, given.shown())
         .map(link -> json(200, new Url(settings.clientUrl(server.request()) + link)))
         .orElseGet(() -> told(403, "Only who owns the account can share its files."));
   }

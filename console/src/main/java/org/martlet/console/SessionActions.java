@@ -20,6 +20,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.common.runtime.Attempts;
+import org.martlet.console.Sessions.SignIn;
 
 /// The requests that begin, resume and end sessions.
 ///
@@ -27,6 +28,8 @@ import org.martlet.common.runtime.Attempts;
 final class SessionActions {
   private static final int LONGEST_LOGIN = 256;
   private static final int FREE_ATTEMPTS = 5;
+  private static final String NOT_RECORDED =
+      "This browser is signed out, but the cluster cannot record that now. If somebody may have copied your session, change your password.";
 
   private final ConsoleSettings settings;
   private final Users users;
@@ -98,7 +101,7 @@ final class SessionActions {
     }
     attempts.succeeded(name, address);
     entry.set(AuditEntry.Field.USER, user.get().login());
-    return begun(server, user.get(), null);
+    return begun(server, SignIn.of(user.get()), null);
   }
 
   /// Tells the page where the provider asks for the user's password.
@@ -119,46 +122,60 @@ final class SessionActions {
     }
     SignOn.Arrival arrival = signOn.finish(pending.get(), QueryString.parse(given.query()), entry);
     entry.set(AuditEntry.Field.USER, arrival.user().login());
-    Response response = arrived(server, arrival, pending.get().place());
+    Response response =
+        arrived(server, SignIn.of(arrival.user()).id(), arrival, pending.get().place());
     Cookie.SIGN_ON.set(response, "", isSecure(server));
     return response;
   }
 
   Response resume(ServerRequest server) {
-    Optional<Users.User> user = Cookie.SESSION.read(server, sessions::resume);
-    if (user.isEmpty()) {
+    Optional<SignIn> found = Cookie.SESSION.read(server, sessions::resume);
+    if (found.isEmpty()) {
       // Browsers report a 401 as an error of the page. But it is no error if nobody is signed in.
       return json(200, Map.of());
     }
+    Users.User user = found.get().user();
     try {
       return Cookie.RENEWAL
-          .read(server, cookie -> signOn.due(user.get(), cookie))
-          .flatMap(due -> signOn.renew(user.get(), due))
+          .read(server, cookie -> signOn.due(user, cookie))
+          .flatMap(due -> signOn.renew(user, due))
           // The session may have been revoked while the provider was asked.
-          .filter(arrival -> sessions.resume(sessions.begin(user.get())).isPresent())
-          .map(arrival -> arrived(server, arrival, null))
-          .orElseGet(() -> session(server, user.get(), null));
+          .filter(arrival -> sessions.resume(sessions.cookie(found.get())).isPresent())
+          .map(arrival -> arrived(server, found.get().id(), arrival, null))
+          .orElseGet(() -> session(server, user, null));
     } catch (Users.Refusal e) {
-      return end(server);
+      return withoutCookies(server, json(200, Map.of()));
     }
   }
 
+  /// This browser loses its cookies even if the cluster cannot end their copies.
   Response end(ServerRequest server) {
-    Response response = json(200, Map.of());
+    try {
+      Cookie.SESSION
+          .read(server, sessions::resume)
+          .ifPresent(found -> users.signOut(found.id(), clock.instant().plus(Sessions.LIFE)));
+      return withoutCookies(server, json(200, Map.of()));
+    } catch (Users.Unavailable e) {
+      return withoutCookies(server, told(503, NOT_RECORDED));
+    }
+  }
+
+  private Response withoutCookies(ServerRequest server, Response response) {
     Cookie.SESSION.set(response, "", isSecure(server));
     Cookie.RENEWAL.set(response, "", isSecure(server));
     return response;
   }
 
-  private Response arrived(ServerRequest server, SignOn.Arrival arrival, @Nullable String place) {
-    Response response = begun(server, arrival.user(), place);
+  private Response arrived(
+      ServerRequest server, String id, SignOn.Arrival arrival, @Nullable String place) {
+    Response response = begun(server, new SignIn(id, arrival.user()), place);
     Cookie.RENEWAL.set(response, arrival.renewal().reveal(), isSecure(server));
     return response;
   }
 
-  private Response begun(ServerRequest server, Users.User user, @Nullable String place) {
-    Response response = session(server, user, place);
-    Cookie.SESSION.set(response, sessions.begin(user), isSecure(server));
+  private Response begun(ServerRequest server, SignIn signIn, @Nullable String place) {
+    Response response = session(server, signIn.user(), place);
+    Cookie.SESSION.set(response, sessions.cookie(signIn), isSecure(server));
     return response;
   }
 

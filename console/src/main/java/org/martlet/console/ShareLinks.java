@@ -34,13 +34,15 @@ final class ShareLinks {
     this.random = random;
   }
 
+  /// @param author see [Users#linkAuthor]
   /// @param container its path, percent-encoded
   /// @param path of the object, percent-encoded
   /// @param expires seconds since the epoch
   /// @return path and query; empty if the user has no right to it
   Optional<String> link(
-      ServerRequest from, String token, String container, String path, long expires, boolean shown)
+      ServerRequest from, String author, String container, String path, long expires, boolean shown)
       throws HttpFault {
+    String token = from.request().headers().getOr("X-Auth-Token", "");
     Optional<String> key = key(from, token, container);
     if (key.isEmpty()) {
       byte[] made = new byte[KEY_BYTES];
@@ -51,7 +53,7 @@ final class ShareLinks {
       key = key(from, token, container);
     }
     String name = PercentCoding.decodeLeniently(path);
-    String signed = "GET\n" + expires + "\n" + name;
+    String signed = "user=" + author + "\nGET\n" + expires + "\n" + name;
     return key.map(
         secret ->
             (DOTS.matcher(name).find() ? path : PercentCoding.encodePath(name))
@@ -59,6 +61,7 @@ final class ShareLinks {
                 + hmac(secret, signed)
                 + "&temp_url_expires="
                 + expires
+                + ("&temp_url_user=" + author)
                 + (shown ? "&inline" : ""));
   }
 

@@ -7,8 +7,7 @@ import org.martlet.common.model.ClusterSecret;
 
 /// Tickets let a browser read one object by itself, because it cannot send a token then. A ticket
 /// is a text in the URL, which every proxy accepts for reading this object as this user, as long
-/// as the user's key does not change. An external user's ticket is the session's token, sealed for
-/// this object, and ends with that token.
+/// as the user's key does not change.
 ///
 /// - Threads: any.
 final class Tickets {
@@ -18,28 +17,19 @@ final class Tickets {
   /// Stands behind the path of a folder in a ticket for its files in a ZIP.
   static final String ZIP = "?zip";
 
-  private static final String PURPOSE = "martlet console tickets";
-
   private final UserSeals seals;
-  private final ExternalUsers external;
 
   Tickets(Users users, ClusterSecret secret, InstantSource clock) {
-    this.seals = new UserSeals(PURPOSE, LIFE, users, secret, clock);
-    this.external = users.external();
+    this.seals = new UserSeals("martlet console tickets", LIFE, users, secret, clock);
   }
 
   /// @param path of the object, as in the URL
   String issue(Users.User user, String path) {
-    return user.pass()
-        .map(pass -> external.seal(pass.token().reveal(), PURPOSE + path))
-        .orElseGet(() -> seals.issue(user, path));
+    return seals.issue(user, path);
   }
 
   /// The ticket's user; empty if the ticket is for another path, or is not valid any more.
   Optional<Users.User> user(String ticket, String path) {
-    return external
-        .open(ticket, PURPOSE + path)
-        .map(external::holder)
-        .orElseGet(() -> seals.user(ticket, path));
+    return seals.user(ticket, path);
   }
 }

@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.martlet.common.model.ClusterSecret;
 
 /// Signed texts that stand for a user at every proxy of the cluster, for a while, and only as long
-/// as the user's key does not change. So a new user of the same name inherits none.
+/// as the user's key does not change. So a new user of the same name inherits none. An external
+/// user's text is the session's token, encrypted for the scope, and ends with that token.
 ///
 /// - Shape: in URL-safe Base64 the seconds of its start, a line feed, the login, and HMAC-SHA256
 ///   over both, the mark of the user's key and the scope (32 bytes).
@@ -24,6 +25,9 @@ record UserSeals(
 
   /// @param scope what the text is good for; it is signed, but not contained
   String issue(Users.User user, String scope) {
+    if (user.pass().isPresent()) {
+      return users.external().seal(user.pass().get().token().reveal(), purpose + scope);
+    }
     byte[] text =
         (clock.instant().getEpochSecond() + "\n" + user.login()).getBytes(StandardCharsets.UTF_8);
     byte[] sealed = joined(text, secret.sign(purpose, message(text, user, scope)));
@@ -34,6 +38,10 @@ record UserSeals(
   ///
   /// @throws Users.Unavailable if the user cannot be looked up now
   Optional<Users.User> user(String sealed, String scope) {
+    Optional<String> token = users.external().open(sealed, purpose + scope);
+    if (token.isPresent()) {
+      return users.external().holder(token.get());
+    }
     byte[] bytes;
     try {
       bytes = Base64.getUrlDecoder().decode(sealed.length() > LONGEST ? "" : sealed);
@@ -59,7 +67,7 @@ record UserSeals(
   }
 
   private static byte[] message(byte[] text, Users.User user, String scope) {
-    String rest = "\n" + user.mark() + (scope.isEmpty() ? "" : "\n" + scope);
+    String rest = "\n" + user.mark() + "\n" + scope;
     return joined(text, rest.getBytes(StandardCharsets.UTF_8));
   }
 

@@ -83,6 +83,14 @@ public interface Users {
   /// Issues a token for the API.
   String token(User user, Duration life);
 
+  /// The value of `temp_url_user`, by which a share link to an account's object ends with its user.
+  String linkAuthor(User user, String account);
+
+  /// Ends a session at all proxies, and remembers that until it would have ended anyway.
+  void signOut(String session, Instant until);
+
+  boolean hasSignedOut(String session);
+
   ExternalUsers external();
 
   /// The beginnings of accounts in storage URLs, e.g. `AUTH_`. Pages leave out the first.

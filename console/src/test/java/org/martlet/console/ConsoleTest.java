@@ -113,6 +113,15 @@ class ConsoleTest {
   }
 
   @Test
+  void aSignOutThatTheClusterCannotRecordSaysSoAndStillDeletesTheCookie() {
+    String cookie = ask("POST", "/api/session/start", RIGHT).headers().getOr("Set-Cookie", "");
+    users.isDown = true;
+    Response ended = ask("POST", "/api/session/end", "", "Cookie", cookie.split(";")[0]);
+    assertThat(ended.status()).isEqualTo(503);
+    assertThat(ended.headers().all("Set-Cookie")).hasSize(2).allMatch(set -> set.contains("Age=0"));
+  }
+
+  @Test
   void anotherPageCanNeitherSignInNorResume() {
     assertThat(send("POST", "/api/session/start", RIGHT).status()).isEqualTo(403);
     assertThat(ask("POST", "/api/session/resume", "", "Sec-Fetch-Site", "same-site").status())

@@ -2,6 +2,7 @@ package org.martlet.console;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.martlet.identity.oidc.OidcProvider;
 /// Users in memory, whose tokens are `token of LOGIN`.
 final class KnownUsers implements Users {
   final Map<String, User> users = new ConcurrentHashMap<>();
+  private final Set<String> signedOut = ConcurrentHashMap.newKeySet();
   int refused;
   boolean isDown;
 
@@ -49,6 +51,21 @@ final class KnownUsers implements Users {
   @Override
   public String token(User user, Duration life) {
     return "token of " + user.login();
+  }
+
+  @Override
+  public String linkAuthor(User user, String account) {
+    return "of-" + account;
+  }
+
+  @Override
+  public void signOut(String session, Instant until) {
+    signedOut.add(session);
+  }
+
+  @Override
+  public boolean hasSignedOut(String session) {
+    return signedOut.contains(session);
   }
 
   @Override

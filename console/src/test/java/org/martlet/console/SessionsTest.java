@@ -18,24 +18,24 @@ class SessionsTest {
 
   @Test
   void aSessionIsGoodForTwelveHoursOnEveryProxy() {
-    String session = sessions.begin(users.find("a:b").orElseThrow());
+    String session = sessions.cookie(Sessions.SignIn.of(users.find("a:b").orElseThrow()));
     Sessions other = new Sessions(users, secret, clock);
     now = now.plus(Sessions.LIFE).minusSeconds(1);
-    assertThat(other.resume(session)).map(Users.User::login).contains("a:b");
+    assertThat(other.resume(session)).map(found -> found.user().login()).contains("a:b");
     now = now.plusSeconds(1);
     assertThat(other.resume(session)).isEmpty();
   }
 
   @Test
   void aNewKeyEndsIt() {
-    String session = sessions.begin(users.find("a:b").orElseThrow());
+    String session = sessions.cookie(Sessions.SignIn.of(users.find("a:b").orElseThrow()));
     users.with("a:b", "new");
     assertThat(sessions.resume(session)).isEmpty();
   }
 
   @Test
   void noBitOfItCanBeChanged() {
-    String session = sessions.begin(users.find("a:b").orElseThrow());
+    String session = sessions.cookie(Sessions.SignIn.of(users.find("a:b").orElseThrow()));
     for (int i = 0; i < session.length() - 1; i++) {
       char other = session.charAt(i) == 'A' ? 'Q' : 'A';
       assertThat(sessions.resume(session.substring(0, i) + other + session.substring(i + 1)))
@@ -54,7 +54,8 @@ class SessionsTest {
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/o")).contains(user);
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/p")).isEmpty();
     assertThat(tickets.user("B" + ticket.substring(1), "/v1/AUTH_a/c/o")).isEmpty();
-    assertThat(tickets.user(sessions.begin(user), "/v1/AUTH_a/c/o")).isEmpty();
+    String[] cookie = sessions.cookie(Sessions.SignIn.of(user)).split("[.]");
+    assertThat(tickets.user(cookie[1], cookie[0])).isEmpty();
     now = now.plus(Tickets.LIFE);
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/o")).isEmpty();
   }

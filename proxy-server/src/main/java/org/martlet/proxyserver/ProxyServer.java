@@ -37,7 +37,9 @@ import org.martlet.jobs.wiring.Jobs;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
+import org.martlet.proxyserver.auth.federation.LinkAuthors;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.front.AccessLog;
 import org.martlet.proxyserver.front.CatchErrors;
 import org.martlet.proxyserver.front.Filter;
@@ -334,6 +336,14 @@ public final class ProxyServer implements AutoCloseable {
   /// The external users.
   public Federation federation() {
     return access.sessions().federation();
+  }
+
+  public Revocations revocations() {
+    return access.sessions().revocations();
+  }
+
+  public LinkAuthors linkAuthors() {
+    return access.sessions().authors();
   }
 
   /// The cluster's jobs, by their kind.

@@ -88,7 +88,11 @@ final class SwiftApi {
         new SwiftCors(cache, api.cors())::showRefusals,
         new SelectorCheck(),
         containerSync(config, reloadable, access, services),
-        new TempUrls(config.access().tempUrl(), keys, process.clock()),
+        new TempUrls(
+            config.access().tempUrl(),
+            keys,
+            access.sessions().authors()::isCurrent,
+            process.clock()),
         new FormPost(config.access().formDigests(), keys, requests),
         new CrossDomainPolicy(api.crossDomainPolicy()),
         reloadable.rules().readOnly(),

@@ -1,7 +1,6 @@
 package org.martlet.launcher.role;
 
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -12,7 +11,6 @@ import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.console.Console;
 import org.martlet.console.ConsoleSettings;
-import org.martlet.console.Users;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.status.Surveys;
 import org.martlet.proxyserver.ConsoleConfig;
@@ -49,13 +47,6 @@ public final class ConsoleService {
     this.runtime = runtime;
     this.running = running;
     ConsoleConfig config = file.console();
-    Users users =
-        new ConsoleUsers(
-            proxy.users(),
-            new FederatedUsers(
-                proxy.federation(), proxy::policiesOf, cluster.sealingKeys(), new SecureRandom()),
-            proxy.guesses(),
-            proxy.accessKeys()::find);
     this.surveys = started.control().surveys();
     this.console =
         new Console(
@@ -67,7 +58,7 @@ public final class ConsoleService {
                 samples.stream().filter(sample -> isUnchanged(proxy.users(), sample)).toList(),
                 ConsoleEndpoints.of(file)),
             proxy.api(),
-            users,
+            ConsoleUsers.of(proxy, cluster.sealingKeys()),
             cluster.secret(),
             new Console.Environment(
                 runtime.clock(),

@@ -4,21 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.InetAddress;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.martlet.console.Users;
+import org.martlet.proxyserver.ProxyServer;
 import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
+import org.martlet.proxyserver.auth.federation.LinkAuthors;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
+import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.seal.SealingKeys;
 
 /// The proxy's users, for the console.
 ///
@@ -27,8 +33,20 @@ record ConsoleUsers(
     ReloadableAuth auth,
     FederatedUsers external,
     PasswordGuesses guesses,
-    Function<String, Optional<AccessKeys.Signing>> keys)
+    Function<String, Optional<AccessKeys.Signing>> keys,
+    Revocations revocations,
+    LinkAuthors authors)
     implements Users {
+  static ConsoleUsers of(ProxyServer proxy, SealingKeys keys) {
+    return new ConsoleUsers(
+        proxy.users(),
+        new FederatedUsers(proxy.federation(), proxy::policiesOf, keys, new SecureRandom()),
+        proxy.guesses(),
+        proxy.accessKeys()::find,
+        proxy.revocations(),
+        proxy.linkAuthors());
+  }
+
   @Override
   public Optional<User> find(String login) {
     return reached(() -> auth.enabledUser(login)).map(ConsoleUsers::local);
@@ -98,6 +116,25 @@ record ConsoleUsers(
     return user.pass().isPresent()
         ? external.token(user.pass().get(), life)
         : reached(() -> auth.user(user.login())).map(known -> auth.token(known, life)).orElse("");
+  }
+
+  @Override
+  public String linkAuthor(User user, String account) {
+    return reached(() -> authors.seal(user.login(), account));
+  }
+
+  @Override
+  public void signOut(String session, Instant until) {
+    try {
+      revocations.signOut(session, until);
+    } catch (Failure failure) {
+      throw new Unavailable();
+    }
+  }
+
+  @Override
+  public boolean hasSignedOut(String session) {
+    return reached(() -> revocations.hasSignedOut(session));
   }
 
   @Override

@@ -44,6 +44,7 @@ import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.federation.Federation;
+import org.martlet.proxyserver.auth.federation.LinkAuthors;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
@@ -72,6 +73,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ConsoleRig {
   final Federation federation;
   final Revocations revocations;
+  final LinkAuthors authors;
   final List<Map<String, Object>> audited = new CopyOnWriteArrayList<>();
   private final Supplier<Console> consoles;
 
@@ -93,12 +95,15 @@ final class ConsoleRig {
     federation =
         new Federation(
             config.identity(), auth, new SessionTokens(keys, place, around), revocations, clock);
+    authors = new LinkAuthors(auth, federation, revocations, keys, random);
     ConsoleUsers users =
         new ConsoleUsers(
             auth,
             new FederatedUsers(federation, ConsoleRig::policies, keys, random),
             new PasswordGuesses(clock, random),
-            id -> Optional.empty());
+            id -> Optional.empty(),
+            revocations,
+            authors);
     HttpHandler admin = adminApi(clock);
     HttpHandler api =
         server ->
@@ -195,9 +200,14 @@ final class ConsoleRig {
   /// Keeps cookies, also beyond their time. Each of its requests reaches a new console.
   final class Browser {
     final Map<String, String> cookies = new HashMap<>();
+    private String token = "";
 
     Reply post(String path, Map<String, ?> content) {
-      return send("POST", "/api/" + path, JsonMapper.shared().writeValueAsBytes(content));
+      Reply reply = send("POST", "/api/" + path, JsonMapper.shared().writeValueAsBytes(content));
+      if (path.startsWith("session/") && reply.status() == 200 && !path.endsWith("depart")) {
+        token = reply.get("token");
+      }
+      return reply;
     }
 
     Reply get(String path) {
@@ -205,12 +215,7 @@ final class ConsoleRig {
     }
 
     private Reply send(String method, String target, byte[] body) {
-      Headers headers =
-          Headers.of(
-              "X-Martlet-Console",
-              "1",
-              "X-Auth-Token",
-              cookies.getOrDefault("martlet-session", ""));
+      Headers headers = Headers.of("X-Martlet-Console", "1", "X-Auth-Token", token);
       cookies.forEach((name, value) -> headers.add("Cookie", name + "=" + value));
       Response response =
           consoles
@@ -230,7 +235,7 @@ final class ConsoleRig {
     }
   }
 
-  private record Sent(Request request, InetSocketAddress remoteAddress) implements ServerRequest {
+  record Sent(Request request, InetSocketAddress remoteAddress) implements ServerRequest {
     @Override
     public boolean expectsContinue() {
       return false;

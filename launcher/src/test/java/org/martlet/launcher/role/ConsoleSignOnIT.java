@@ -283,6 +283,30 @@ class ConsoleSignOnIT {
   }
 
   @Test
+  void signingOutEndsACopyOfTheCookieThatWasRenewedSince() {
+    String token = signOn().get("token");
+    Browser thief = rig.new Browser();
+    thief.cookies.putAll(browser.cookies);
+    assertThat(thief.cookies.get("martlet-session")).doesNotContain(token);
+    clock.advance(Duration.ofMinutes(10));
+    assertThat(thief.post("session/resume", Map.of()).get("token")).isNotIn("", token);
+
+    browser.post("session/end", Map.of());
+
+    assertThat(thief.post("session/resume", Map.of()).text()).isEqualTo("{}");
+  }
+
+  @Test
+  void theLinksOfAnExternalUserOutlastTheSessionButNoRevocation() throws InterruptedException {
+    String author = rig.authors.seal(signOn().get("user"), "AUTH_photos");
+    clock.advance(Duration.ofDays(7));
+    assertThat(rig.authors.isCurrent(author, "AUTH_photos")).isTrue();
+    assertThat(rig.authors.isCurrent(author, "AUTH_other")).isFalse();
+    rig.revocations.revoke("id-ann@corp");
+    assertThat(rig.authors.isCurrent(author, "AUTH_photos")).isFalse();
+  }
+
+  @Test
   void aRevokedSessionStaysOver() throws InterruptedException {
     signOn();
     String renewal = browser.cookies.get("martlet-renewal");

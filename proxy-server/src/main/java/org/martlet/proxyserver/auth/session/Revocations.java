@@ -3,6 +3,7 @@ package org.martlet.proxyserver.auth.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /// - Errors: a [Failure] if the cluster does not answer.
 /// - Threads: any; blocks.
 public final class Revocations {
-  private static final String CONTAINER = "revocations";
+  private static final String CONTAINER = AccessKeys.Place.REVOCATIONS;
+  private static final String SIGNED_OUT = "signed-out/";
   private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
 
   private final SmallObjects objects;
@@ -71,6 +73,21 @@ public final class Revocations {
     } finally {
       known.forgetEverywhere(List.of(subject));
     }
+  }
+
+  /// Ends one session of the console at all proxies.
+  ///
+  /// @param until when the session would have ended anyway
+  public void signOut(String session, Instant until) {
+    Failure.ifInterrupted(
+        () -> {
+          objects.write(SIGNED_OUT + session, new byte[0], Optional.of(until));
+          return session;
+        });
+  }
+
+  public boolean hasSignedOut(String session) {
+    return Failure.ifInterrupted(() -> objects.read(SIGNED_OUT + session)).isPresent();
   }
 
   private Optional<String> read(String subject) throws InterruptedException {

@@ -31,8 +31,8 @@ public final class SessionTokens {
   /// Reverse proxies allow 8 KiB for a header or a URL.
   static final int MAX_LENGTH = 6000;
 
-  /// The console keeps such a token in a cookie.
-  private static final int MAX_WITHOUT_KEY = 3500;
+  /// The console keeps such a token in a cookie, sealed once more and so a third longer.
+  private static final int MAX_WITHOUT_KEY = 2900;
 
   private static final String PREFIX = "MLT1";
   private static final String WITH_STORED_FACTS = "MLT2";

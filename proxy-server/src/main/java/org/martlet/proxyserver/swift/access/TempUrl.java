@@ -22,6 +22,7 @@ import org.martlet.proxyserver.front.RequestContext;
 /// @param prefix the common prefix of all objects for which the URL is valid; empty if it is for
 ///     one object
 /// @param addresses the clients' addresses from which it is valid; empty for all
+/// @param author the sealed user with whom a share link of the console ends; empty for other URLs
 /// @param path the decoded path, as in the signed text
 /// @param object the same, parsed; a container if the URL reads the front page of its website
 record TempUrl(
@@ -29,12 +30,14 @@ record TempUrl(
     long expires,
     Optional<String> prefix,
     Optional<String> addresses,
+    Optional<String> author,
     String path,
     ObjectPath object) {
   static final String SIGNATURE = "temp_url_sig";
   static final String EXPIRES = "temp_url_expires";
   private static final String PREFIX = "temp_url_prefix";
   private static final String ADDRESSES = "temp_url_ip_range";
+  private static final String AUTHOR = "temp_url_user";
 
   /// The end of the year 9999: dates in answers cannot be later.
   private static final long LAST_SECOND = 253_402_300_799L;
@@ -70,6 +73,7 @@ record TempUrl(
             expires.getAsLong(),
             prefix,
             query.first(ADDRESSES).filter(range -> !range.isEmpty()),
+            query.first(AUTHOR),
             path.get(),
             object.get()));
   }
@@ -122,9 +126,11 @@ record TempUrl(
   }
 
   /// Whether the URL is valid for a client with this address.
-  boolean allows(InetAddress client) {
+  boolean allows(Optional<InetAddress> client) {
     return addresses.isEmpty()
-        || AddressRange.parse(addresses.get()).filter(range -> range.contains(client)).isPresent();
+        || AddressRange.parse(addresses.get())
+            .flatMap(range -> client.filter(range::contains))
+            .isPresent();
   }
 
   /// The query with which other names of the prefix are read, with its question mark; empty if the
@@ -149,10 +155,11 @@ record TempUrl(
   /// The signed text that allows a method.
   byte[] message(String method) {
     String from = addresses.map(range -> "ip=" + range + "\n").orElse("");
+    String by = author.map(user -> "user=" + user + "\n").orElse("");
     String what =
         prefix
             .map(p -> "prefix:/v1/" + object.account() + "/" + object.container() + "/" + p)
             .orElse(path);
-    return (from + method + "\n" + expires + "\n" + what).getBytes(StandardCharsets.UTF_8);
+    return (by + from + method + "\n" + expires + "\n" + what).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
@@ -33,9 +34,16 @@ public final class TempUrls implements Filter {
 
   private final TempUrlConfig config;
   private final TempUrlKeys keys;
+  private final BiPredicate<String, String> authors;
   private final InstantSource clock;
 
-  public TempUrls(TempUrlConfig config, TempUrlKeys keys, InstantSource clock) {
+  /// @param authors tells by a link's sealed user and its account whether the link still works
+  public TempUrls(
+      TempUrlConfig config,
+      TempUrlKeys keys,
+      BiPredicate<String, String> authors,
+      InstantSource clock) {
+    this.authors = authors;
     this.config = config;
     this.keys = keys;
     this.clock = clock;
@@ -70,13 +78,15 @@ public final class TempUrls implements Filter {
         config.methods().contains(request.method())
             && config.digests().contains(url.signature().digest())
             && url.expires() >= clock.instant().getEpochSecond()
-            && request.source().filter(url::allows).isPresent();
+            && url.allows(request.source());
     if (!inForce) {
       return Optional.empty();
     }
     List<byte[]> messages = signedFor(request.method()).stream().map(url::message).toList();
     try {
-      return keys.scope(url.object(), url.signature(), messages);
+      String account = url.object().account();
+      return keys.scope(url.object(), url.signature(), messages)
+          .filter(any -> url.author().map(user -> authors.test(user, account)).orElse(true));
     } catch (Failure failure) {
       throw Failures.answer(failure);
     }

@@ -50,7 +50,8 @@ class TempUrlsTest {
             new HeaderRules(List.of("x-secret-*"), List.of("x-secret-allowed")),
             new HeaderRules(List.of("x-object-meta-*"), List.of("x-object-meta-public-*")),
             SignatureDigest.all(Stream.of("sha1", "sha256", digest).distinct().toList()));
-    return new TempUrls(config, new TempUrlKeys(info), () -> Requests.NOW);
+    return new TempUrls(
+        config, new TempUrlKeys(info), (user, account) -> false, () -> Requests.NOW);
   }
 
   private Response send(RequestContext request) throws Exception {
