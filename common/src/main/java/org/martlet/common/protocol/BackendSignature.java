@@ -125,6 +125,12 @@ public final class BackendSignature implements PeerKey {
             .formatHex(secret.sign(REQUEST, message(version, method, target, date, length))));
   }
 
+  /// Whether a request has a valid signature of its own.
+  public boolean isOn(ServerRequest server) {
+    Request sent = server.request();
+    return refusal(sent.method(), sent.target(), server.declaredLength(), sent.headers()) == null;
+  }
+
   /// Ends the handling of a request of another generation, or without a valid signature.
   ///
   /// @throws Refused with status 401 and the reason

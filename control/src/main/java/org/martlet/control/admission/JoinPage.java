@@ -94,9 +94,9 @@ public final class JoinPage {
     if (!server.isSecure()) {
       throw new Refused(403, "machines join only over TLS");
     }
-    if (server.request().method().equals("POST")
-        && !ProtocolGeneration.OWN.equals(
-            server.request().headers().get(ProtocolGeneration.HEADER))) {
+    boolean joins = server.request().method().equals("POST");
+    String generation = server.request().headers().get(ProtocolGeneration.HEADER);
+    if (joins && !ProtocolGeneration.OWN.equals(generation)) {
       throw new Refused(
           403,
           "the cluster speaks protocol generation %s, and this machine another one: install the cluster's release here"
@@ -107,7 +107,7 @@ public final class JoinPage {
     if (given.startsWith(JoinToken.SCHEME)) {
       return Optional.of(check(given.substring(JoinToken.SCHEME.length())));
     }
-    if (joinSecret.filter(known -> known.accepts(given, own)).isEmpty()) {
+    if (!joins || joinSecret.filter(known -> known.accepts(given, own)).isEmpty()) {
       throw new Refused(403, "the request has neither a join token nor the join secret");
     }
     return Optional.empty();
@@ -145,15 +145,13 @@ public final class JoinPage {
                 + " get a new one with martlet cluster invite");
       }
       if (server.request().method().equals("DELETE")) {
-        open.withdraw(token.orElseThrow(() -> new Refused(400, "only a token can be withdrawn")));
+        open.withdraw(token.orElseThrow());
         return Response.empty(204);
       }
       byte[] json = JoinResponse.from(home).toJson();
       LOG.info(
           "gave the cluster's secrets to {}, which joins", server.remoteAddress().getHostString());
       return new Response(200, Headers.of("Content-Type", "application/json"), Body.of(json));
-    } catch (Refused refused) {
-      return refused.response();
     } catch (IOException e) {
       LOG.error("cannot admit a machine: {}", Failures.inWords(e));
       return Response.text(500, "it cannot use its own files: " + Failures.inWords(e));

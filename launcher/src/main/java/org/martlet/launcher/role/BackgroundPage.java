@@ -69,20 +69,11 @@ final class BackgroundPage {
         return CompletableFuture.completedFuture(
             request.method().equals("POST")
                 ? steer(server, path)
-                : status(request, isSigned(server)));
+                : status(request, server.isAdmitted() || signature.isOn(server)));
       } catch (Refused refused) {
         return CompletableFuture.completedFuture(refused.response());
       }
     };
-  }
-
-  private boolean isSigned(ServerRequest server) {
-    try {
-      signature.check(server);
-      return true;
-    } catch (Refused unsigned) {
-      return false;
-    }
   }
 
   private Response status(Request request, boolean withNames) {

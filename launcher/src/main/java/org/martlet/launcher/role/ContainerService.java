@@ -14,7 +14,6 @@ import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
-import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.ownrows.OwnListings;
@@ -223,7 +222,7 @@ final class ContainerService implements AutoCloseable {
         config,
         tls,
         runtime.loops(),
-        new MetricsPage(runtime.metrics(), runtime.metricsToken(), runtime.storageFront(handler)),
+        runtime.metricsPage(runtime.storageFront(handler)),
         ServerMeters.of(runtime.metrics().registry(), name, UrlForm.STORAGE),
         runtime.accessLog(name),
         // Lifecycle rules take the day from the Date of these responses.

@@ -14,7 +14,6 @@ import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.UrlForm;
 import org.martlet.common.http.server.HttpServer;
-import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.http.server.ServerTls;
 import org.martlet.common.http.wire.BufferPool;
@@ -143,10 +142,7 @@ final class ObjectService implements AutoCloseable {
               config.http(),
               tls,
               runtime.loops(),
-              new MetricsPage(
-                  runtime.metrics(),
-                  runtime.metricsToken(),
-                  runtime.storageFront(addressee.before(pages))),
+              runtime.metricsPage(runtime.storageFront(addressee.before(pages))),
               ServerMeters.of(runtime.metrics().registry(), "object", UrlForm.STORAGE),
               runtime.accessLog("object"),
               runtime.clock());

@@ -99,7 +99,7 @@ final class OperatorAudit {
       List<Route> routes, ServerRequest server, HttpHandler behind) {
     for (Route route : routes) {
       if (route.takes(server.request())) {
-        boolean isSigned = isSigned(server);
+        boolean isSigned = signature.isPresent() && signature.get().isOn(server);
         AuditEntry entry =
             entry(route, server)
                 .set(Field.USER, isSigned ? ".cluster:secret" : "")
@@ -120,16 +120,6 @@ final class OperatorAudit {
   private boolean isRepeated(Route route, Request request, Response response) {
     String seal = request.headers().getOr(BackendHeaders.RING_SEAL, "");
     return route.equals(COPY) && response.isSuccess() && seal.equals(lastCopy.getAndSet(seal));
-  }
-
-  private boolean isSigned(ServerRequest server) {
-    Request request = server.request();
-    return signature.isPresent()
-        && signature
-                .get()
-                .refusal(
-                    request.method(), request.target(), server.declaredLength(), request.headers())
-            == null;
   }
 
   private static AuditEntry entry(Route route, ServerRequest server) {

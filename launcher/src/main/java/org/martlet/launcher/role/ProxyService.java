@@ -251,8 +251,7 @@ public final class ProxyService {
                 runtime.loops(),
                 runtime
                     .operators()
-                    .beforeProxy(
-                        runtime.front(MetricsPage.of(runtime.metrics(), runtime.metricsToken()))),
+                    .beforeProxy(runtime.front(runtime.metricsPage(MetricsPage::notFound))),
                 ServerMeters.unseen(),
                 RequestLog.NONE,
                 runtime.clock()));

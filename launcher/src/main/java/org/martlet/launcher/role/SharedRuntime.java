@@ -29,6 +29,7 @@ import org.martlet.common.http.PeerKey;
 import org.martlet.common.http.local.LocalClient;
 import org.martlet.common.http.server.HealthPage;
 import org.martlet.common.http.server.HttpServer;
+import org.martlet.common.http.server.MetricsPage;
 import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.kv.KeyValueConfig;
@@ -184,8 +185,8 @@ public final class SharedRuntime implements AutoCloseable {
     return metrics;
   }
 
-  Optional<Secret> metricsToken() {
-    return metricsToken;
+  HttpHandler metricsPage(HttpHandler behind) {
+    return new MetricsPage(metrics, metricsToken, behind);
   }
 
   public Codecs codecs() {

@@ -129,13 +129,8 @@ final class HomeFailover {
   }
 
   private Optional<String> whyFailed(MachineDisk disk) {
-    return (hangs(context, disk) ? Optional.of(HANGS) : Disks.whyMissing(machine, disk))
+    return (isIn(context, disk, "hung") ? Optional.of(HANGS) : Disks.whyMissing(machine, disk))
         .or(() -> Optional.of("takes no writes").filter(why -> !home.isWritable()));
-  }
-
-  /// Whether the object server has found that a write to a disk does not return; does not block.
-  private static boolean hangs(Context context, MachineDisk disk) {
-    return isIn(context, disk, "hung");
   }
 
   /// Whether the object server has a disk in one of these states; does not block.
@@ -153,7 +148,7 @@ final class HomeFailover {
   private List<Path> otherDisks() {
     return machine.disks().stream()
         .filter(disk -> !home.root().startsWith(disk.path()))
-        .filter(disk -> !hangs(context, disk) && Disks.whyMissing(machine, disk).isEmpty())
+        .filter(disk -> !isIn(context, disk, "hung") && Disks.whyMissing(machine, disk).isEmpty())
         .map(MachineDisk::path)
         .filter(disk -> HomeCopies.on(disk).isWritable())
         .toList();

@@ -41,13 +41,9 @@ public final class MetricsPage implements HttpHandler {
     this.behind = behind;
   }
 
-  /// Only this page, for a port of its own.
-  public static MetricsPage of(Metrics metrics, Optional<Secret> token) {
-    return new MetricsPage(
-        metrics,
-        token,
-        server ->
-            CompletableFuture.completedFuture(Response.text(404, "Here is GET /metrics only.\n")));
+  /// Stands behind this page on a port that has no other.
+  public static CompletableFuture<Response> notFound(ServerRequest server) {
+    return CompletableFuture.completedFuture(Response.text(404, "Here is GET /metrics only.\n"));
   }
 
   @Override

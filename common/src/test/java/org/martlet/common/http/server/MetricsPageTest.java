@@ -15,7 +15,8 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.runtime.Metrics;
 
 class MetricsPageTest {
-  private final MetricsPage page = MetricsPage.of(new Metrics().withVersion("1"), Optional.empty());
+  private final MetricsPage page =
+      new MetricsPage(new Metrics().withVersion("1"), Optional.empty(), MetricsPage::notFound);
 
   private record Get(Request request) implements ServerRequest {
     @Override
@@ -47,7 +48,10 @@ class MetricsPageTest {
       metrics.registry().counter("second", "area", "x", "bucket", name).increment();
     }
     Request request = Request.withoutBody("GET", "/metrics", new Headers());
-    Response response = MetricsPage.of(metrics, Optional.empty()).handle(new Get(request)).join();
+    Response response =
+        new MetricsPage(metrics, Optional.empty(), MetricsPage::notFound)
+            .handle(new Get(request))
+            .join();
     assertThat(new String(Bodies.readAll(response.body(), 1 << 20).join()))
         .contains("martlet_build_info{")
         .doesNotContain("hidden");
