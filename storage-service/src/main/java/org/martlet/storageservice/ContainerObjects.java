@@ -181,7 +181,7 @@ public final class ContainerObjects implements SmallObjects {
             attributes.set(
                 Attributes.DELETE_AT,
                 String.format(Locale.ROOT, "%010d", Math.min(end.getEpochSecond(), LAST_SECOND))));
-    NewObject object = new NewObject(attributes, Optional.empty(), false).onlyIf(condition);
+    NewObject object = new NewObject(attributes, Optional.empty()).onlyIf(condition);
     objects.write(caller, path(name), object, Body.of(content));
   }
 

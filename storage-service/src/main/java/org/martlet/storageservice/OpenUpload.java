@@ -110,7 +110,7 @@ public final class OpenUpload {
 
   /// Something to store for this upload, with its encryption and the keys of its bucket.
   NewObject newObject(Headers stored, Optional<String> md5) {
-    return new NewObject(stored, md5, false).encrypted(encryption).inScopeOf(path);
+    return new NewObject(stored, md5).encrypted(encryption).inScopeOf(path);
   }
 
   /// The user who began it, or `anonymous`; empty if an earlier release began it.

@@ -134,7 +134,7 @@ public final class Uploads {
     UploadInitiator.addTo(kept, caller.origin().user());
     kept.setIfAbsent("Content-Type", "application/octet-stream");
     NewObject record =
-        new NewObject(kept, Optional.empty(), false).encrypted(encryption).inScopeOf(bucket);
+        new NewObject(kept, Optional.empty()).encrypted(encryption).inScopeOf(bucket);
     Stored stored = objects.write(inner, UploadKeys.record(path, token), record, Body.empty());
     return read(inner, path, token, RECORD.withoutCustomerKey())
         .orElseThrow(EndedUploadFailure::new)

@@ -58,7 +58,7 @@ final class VersionedWrites extends ObjectLayer {
     ContainerInfo container = access.writable(caller, path, object.attributes());
     Archive.refuseCustomerKey(container, object.encryption());
     Optional<Archive> archive = Archive.of(container);
-    if (archive.isPresent() && !object.creationOnly()) {
+    if (archive.isPresent() && !object.condition().equals(Optional.of(WriteCondition.ABSENT))) {
       access.sourceOf(container).bringCurrent(caller, path);
       checkEarly(new FollowUp(caller), path, object.condition());
       keep(new FollowUp(caller), path, archive.get());
@@ -125,7 +125,7 @@ final class VersionedWrites extends ObjectLayer {
       throws InterruptedException {
     // It holds nothing to hide, and must not fail for lack of a key after the deletion.
     NewObject marker =
-        new NewObject(Headers.of("Content-Type", Archive.DELETED), Optional.empty(), false)
+        new NewObject(Headers.of("Content-Type", Archive.DELETED), Optional.empty())
             .encrypted(Encryption.NONE);
     try {
       below.write(inner, archive.version(path, at), marker, Body.empty());

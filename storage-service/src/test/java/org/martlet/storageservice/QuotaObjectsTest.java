@@ -89,7 +89,7 @@ class QuotaObjectsTest {
   private boolean stores(ObjectPath path, Headers attributes, Body body)
       throws InterruptedException {
     Objects limited = limited();
-    Objects.NewObject wanted = new Objects.NewObject(attributes, Optional.empty(), false);
+    Objects.NewObject wanted = new Objects.NewObject(attributes, Optional.empty());
     try {
       limited.write(new Writer(), path, wanted, body);
       return true;
@@ -288,7 +288,7 @@ class QuotaObjectsTest {
   void whoMayNotWriteLearnsNothingOfQuotas() {
     container.put("X-Container-Meta-Quota-Bytes", "0");
     Objects limited = limited();
-    Objects.NewObject wanted = new Objects.NewObject(new Headers(), Optional.empty(), false);
+    Objects.NewObject wanted = new Objects.NewObject(new Headers(), Optional.empty());
     Caller stranger =
         new Writer() {
           @Override

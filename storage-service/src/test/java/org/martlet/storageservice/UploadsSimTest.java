@@ -139,7 +139,7 @@ class UploadsSimTest {
                       .write(
                           caller,
                           path,
-                          new Objects.NewObject(new Headers(), Optional.empty(), false),
+                          new Objects.NewObject(new Headers(), Optional.empty()),
                           Body.empty()));
       case 3, 4, 5 -> turns.begin(caller -> complete(caller, upload));
       default ->

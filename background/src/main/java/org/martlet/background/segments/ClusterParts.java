@@ -162,8 +162,7 @@ final class ClusterParts implements PartStore {
             Optional.empty(),
             Headers.of("Content-Type", "application/octet-stream"),
             Map.of(),
-            Transfer.plain(Md5.hex(new byte[0])),
-            Optional.empty());
+            Transfer.plain(Md5.hex(new byte[0])));
     tell(mark, mark.upload() + "/ledger", empty.at(timestamps.next()));
   }
 

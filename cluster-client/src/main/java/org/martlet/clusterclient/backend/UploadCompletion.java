@@ -144,15 +144,9 @@ record UploadCompletion(
   }
 
   private UploadFanout plainPass(BackendRequest upload, DeviceChange first) {
-    Put put = (Put) first.command();
     DeviceChange again =
-        new Put(
-                put.versioning(),
-                put.version(),
-                put.attributes(),
-                put.registers(),
-                put.transfer(),
-                Optional.empty())
+        first
+            .command()
             .at(first.at())
             .withEvent(first.event())
             .withMirrors(first.mirrors())

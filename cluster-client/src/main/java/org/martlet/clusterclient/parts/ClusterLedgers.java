@@ -162,7 +162,7 @@ public final class ClusterLedgers implements Ledgers {
         next == Ledger.Final.CLOSED
             ? new DeviceCommand.Delete(Versioning.NEVER)
             : new DeviceCommand.Put(
-                Versioning.NEVER, Optional.empty(), attributes, Map.of(), EMPTY, Optional.empty());
+                Versioning.NEVER, Optional.empty(), attributes, Map.of(), EMPTY);
     Outcome outcome =
         cluster.exclusiveWrites().change(claim, ledger.request(claim.change(command)));
     return outcome == Outcome.TAKEN;

@@ -107,7 +107,9 @@ public final class FakeDevice {
       return Response.empty(409, Headers.of(BackendHeaders.STORED_TIMESTAMP, before.internal()));
     }
     promises.put(path, clock(request));
-    return Response.empty(202, Headers.of(BackendHeaders.DATA_TIMESTAMP, current(path).internal()));
+    Headers shown = Headers.of(BackendHeaders.DATA_TIMESTAMP, current(path).internal());
+    kept(path).map(kept -> kept.headers().get("ETag")).ifPresent(etag -> shown.set("ETag", etag));
+    return Response.empty(202, shown);
   }
 
   private boolean breaksGuard(Request request) {
@@ -186,9 +188,6 @@ public final class FakeDevice {
       return Optional.of(
           Response.empty(
               409, Headers.of(BackendHeaders.STORED_TIMESTAMP, kept.clock().internal())));
-    }
-    if (request.headers().contains("If-None-Match") && kept != null && kept.body() != null) {
-      return Optional.of(Response.empty(412));
     }
     return Optional.empty();
   }

@@ -132,8 +132,7 @@ class PlainWriterTest {
             Optional.empty(),
             Headers.of("Content-Type", "text/plain"),
             Map.of(),
-            streamed ? Transfer.streamed(0) : Transfer.known(EMPTY),
-            Optional.empty());
+            streamed ? Transfer.streamed(0) : Transfer.known(EMPTY));
     Write write = writer.begin(OBJECT, put, Optional.empty());
     BackendAnswer answer;
     if (streamed) {

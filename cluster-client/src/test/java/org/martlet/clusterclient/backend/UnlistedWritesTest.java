@@ -109,12 +109,7 @@ class UnlistedWritesTest {
     answer(new Trick.AnswerAtEnd(201, withRow));
     DeviceCommand put =
         new DeviceCommand.Put(
-            Versioning.NEVER,
-            Optional.empty(),
-            new Headers(),
-            Map.of(),
-            Transfer.streamed(0),
-            Optional.empty());
+            Versioning.NEVER, Optional.empty(), new Headers(), Map.of(), Transfer.streamed(0));
     Duration hour = Duration.ofHours(1);
     try (UploadFanout upload =
         plain

@@ -189,8 +189,7 @@ class UploadCompletionTest {
         Optional.empty(),
         Headers.of("Content-Type", "text/plain"),
         Map.of(),
-        Transfer.streamed(BODY.length),
-        Optional.empty());
+        Transfer.streamed(BODY.length));
   }
 
   private int send(UploadFanout upload, Runnable inMidBody) throws Exception {

@@ -124,11 +124,6 @@ public record Conditions(
     return tags.isEmpty() ? Match.ABSENT : Match.NO;
   }
 
-  /// The same for the value of If-None-Match.
-  public static boolean namesWeakly(String tags, String etag) {
-    return names(Headers.of("If-None-Match", tags), "If-None-Match", etag) == Match.YES;
-  }
-
   /// The outcome of comparing an ETag with a list of tags.
   public enum Match {
     /// The header is missing.

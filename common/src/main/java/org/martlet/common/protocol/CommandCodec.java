@@ -38,7 +38,6 @@ public final class CommandCodec {
   private static final String CONTENT_TYPE = "Content-Type";
   private static final String CONTENT_TYPE_AT = "Content-Type-Timestamp";
   private static final String ETAG = "ETag";
-  private static final String IF_NONE_MATCH = "If-None-Match";
   private static final String IF_DELETE_AT = "X-If-Delete-At";
   private static final String KEPT = "kept";
   private static final String SUSPENDED = "suspended";
@@ -142,7 +141,6 @@ public final class CommandCodec {
         write(put.transfer(), to);
         write(put.versioning(), to);
         write(put.version(), to);
-        put.ifNoneMatch().ifPresent(etags -> to.add(IF_NONE_MATCH, etags));
       }
       case Rewrite rewrite -> {
         write(rewrite.form(), to);
@@ -329,10 +327,7 @@ public final class CommandCodec {
         BackendFields.version(from),
         copyAttributes(from, new Headers()),
         registers(from),
-        transfer(from),
-        from.contains(IF_NONE_MATCH)
-            ? Optional.of(String.join(",", from.all(IF_NONE_MATCH)))
-            : Optional.empty());
+        transfer(from));
   }
 
   private static Optional<Fence> fence(Headers from) {

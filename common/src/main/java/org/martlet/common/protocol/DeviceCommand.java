@@ -30,15 +30,12 @@ public sealed interface DeviceCommand {
   /// @param version otherwise, the version to replace
   /// @param attributes the content type, and the stored fields of [Attributes]. Others are not
   ///     sent
-  /// @param ifNoneMatch ETags that the current object must not have, `*` for any. Each device
-  ///     checks this by itself
   record Put(
       Versioning versioning,
       Optional<VersionId> version,
       Headers attributes,
       Map<Register, String> registers,
-      Transfer transfer,
-      Optional<String> ifNoneMatch)
+      Transfer transfer)
       implements DeviceCommand {}
 
   /// Replaces the stored form of a version's body and attributes, see ADR 35. Its clocks, content
@@ -52,8 +49,7 @@ public sealed interface DeviceCommand {
       implements DeviceCommand {
     /// The new form, as a PUT would bring it.
     public Put form() {
-      return new Put(
-          Versioning.NEVER, Optional.of(version), attributes, Map.of(), transfer, Optional.empty());
+      return new Put(Versioning.NEVER, Optional.of(version), attributes, Map.of(), transfer);
     }
   }
 

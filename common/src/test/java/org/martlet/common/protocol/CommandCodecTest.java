@@ -111,7 +111,7 @@ class CommandCodecTest {
 
   private static Put put(
       Versioning versioning, Transfer transfer, Map<Register, String> registers) {
-    return new Put(versioning, Optional.empty(), head(TYPE), registers, transfer, Optional.empty());
+    return new Put(versioning, Optional.empty(), head(TYPE), registers, transfer);
   }
 
   private static DeviceChange claimed(DeviceCommand command) {
@@ -124,13 +124,7 @@ class CommandCodecTest {
         head(TYPE, "X-Object-Meta-m: 1; X-Delete-At: 4000000000; X-Object-Sysmeta-A: b");
     return Stream.of(
         arguments(
-            new Put(
-                    Versioning.NEVER,
-                    Optional.empty(),
-                    attributes,
-                    Map.of(),
-                    Transfer.known(HI),
-                    Optional.empty())
+            new Put(Versioning.NEVER, Optional.empty(), attributes, Map.of(), Transfer.known(HI))
                 .at(AT),
             "PUT",
             head(
@@ -139,19 +133,10 @@ class CommandCodecTest {
                 KNOWN,
                 STAMP)),
         arguments(
-            new Put(
-                    Versioning.NEVER,
-                    Optional.empty(),
-                    head(TYPE),
-                    Map.of(),
-                    Transfer.streamed(2),
-                    Optional.of("*"))
+            new Put(Versioning.NEVER, Optional.empty(), head(TYPE), Map.of(), Transfer.streamed(2))
                 .at(AT),
             "PUT",
-            head(
-                TYPE,
-                "If-None-Match: *; X-Backend-Commit: trailers; X-Backend-Obj-Content-Length: 2",
-                STAMP)),
+            head(TYPE, "X-Backend-Commit: trailers; X-Backend-Obj-Content-Length: 2", STAMP)),
         arguments(
             put(Versioning.SUSPENDED, Transfer.streamed(-1), Map.of()).at(AT),
             "PUT",
@@ -257,8 +242,7 @@ class CommandCodecTest {
                     Optional.of(USUAL),
                     head(TYPE),
                     Map.of(),
-                    Transfer.plain(HI.md5()),
-                    Optional.empty())
+                    Transfer.plain(HI.md5()))
                 .at(AT)
                 .withoutListingUpdate(),
             "PUT",
@@ -399,14 +383,7 @@ class CommandCodecTest {
     Map<Register, String> registers = registers(random);
     boolean bypass = random.nextBoolean();
     return switch (random.nextInt(9)) {
-      case 0 ->
-          new Put(
-              versioning,
-              named,
-              attributes(random),
-              registers,
-              transfer(random),
-              maybe(random, "\"a\", W/\"b\""));
+      case 0 -> new Put(versioning, named, attributes(random), registers, transfer(random));
       case 1 ->
           random.nextBoolean()
               ? new MakeCurrent(version)

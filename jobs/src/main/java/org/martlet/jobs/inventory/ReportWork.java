@@ -161,7 +161,7 @@ final class ReportWork {
     do {
       services.budget().pay(1, (long) PAGE * ROW_BYTES);
       WholeListing.Rows page = listing.after(caller, place, PAGE);
-      List<S3Row> rows = page.all();
+      List<S3Row> rows = services.content().resolve(caller, bucket, page.all());
       isLast = rows.isEmpty();
       if (!isLast) {
         boolean needsHead =
@@ -190,7 +190,7 @@ final class ReportWork {
 
   private void store(ObjectPath path, String type, byte[] content) throws InterruptedException {
     NewObject object =
-        new NewObject(Headers.of("Content-Type", type), Optional.of(Md5.hex(content)), false);
+        new NewObject(Headers.of("Content-Type", type), Optional.of(Md5.hex(content)));
     services.objects().write(caller, path, object.encrypted(encryption()), Body.of(content));
   }
 

@@ -208,19 +208,15 @@ class CodingStoreIT extends LayersCase {
 
   @Test
   void aConditionIsJudgedBeforeTheBodyAndAgainAfterIt() throws Exception {
-    NewObject exclusive = clear().onlyIf(Optional.of(WriteCondition.ABSENT));
-    NewObject creation = new NewObject(clear().attributes(), Optional.empty(), true);
-    for (NewObject object : List.of(exclusive, creation)) {
-      requests.clear();
-      write(object, Body.of(BODY));
-      fails(Failure.Kind.CONDITION, () -> write(object, Body.of(BODY)));
-      assertThat(fragments("PUT")).isEqualTo(3);
-      layers.objects().delete(caller(), path);
+    NewObject object = clear().onlyIf(Optional.of(WriteCondition.ABSENT));
+    requests.clear();
+    write(object, Body.of(BODY));
+    fails(Failure.Kind.CONDITION, () -> write(object, Body.of(BODY)));
+    assertThat(fragments("PUT")).isEqualTo(3);
+    layers.objects().delete(caller(), path);
 
-      fails(
-          Failure.Kind.CONDITION, () -> write(object, during(() -> write(clear(), Body.empty()))));
-      layers.objects().delete(caller(), path);
-    }
+    fails(Failure.Kind.CONDITION, () -> write(object, during(() -> write(clear(), Body.empty()))));
+    layers.objects().delete(caller(), path);
     assertThat(misplaced).isEmpty();
   }
 

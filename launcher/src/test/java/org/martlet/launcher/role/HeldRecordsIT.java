@@ -62,8 +62,7 @@ class HeldRecordsIT extends NodeCase {
             Optional.empty(),
             Headers.of("Content-Type", "text/plain"),
             Map.of(),
-            Transfer.plain(Md5.hex(new byte[1])),
-            Optional.empty());
+            Transfer.plain(Md5.hex(new byte[1])));
     changeOn(holder, place("held"), put.at(OLD), Body.of(new byte[1]));
 
     moveAway(2, 1);

@@ -182,13 +182,7 @@ class KeepingStoreIT extends LayersCase {
   private int send(String md5, long size, String checksum) throws Exception {
     Headers attributes = object(Attributes.CHECKSUM, checksum).attributes();
     Put put =
-        new Put(
-            Versioning.NEVER,
-            Optional.empty(),
-            attributes,
-            Map.of(),
-            Transfer.kept(md5, size),
-            Optional.empty());
+        new Put(Versioning.NEVER, Optional.empty(), attributes, Map.of(), Transfer.kept(md5, size));
     Timestamp now = Timestamp.of(Instant.now());
     Response response =
         cluster

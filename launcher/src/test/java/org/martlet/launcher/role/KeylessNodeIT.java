@@ -71,12 +71,7 @@ class KeylessNodeIT extends NodeCase {
     }
     DeviceCommand put =
         new DeviceCommand.Put(
-            Versioning.NEVER,
-            Optional.empty(),
-            head.attributes(),
-            Map.of(),
-            sums,
-            Optional.empty());
+            Versioning.NEVER, Optional.empty(), head.attributes(), Map.of(), sums);
     Timestamp at = now();
     assertThat(changeOn(device, wrong, put.at(at), read.body()).status()).isEqualTo(201);
     return at;

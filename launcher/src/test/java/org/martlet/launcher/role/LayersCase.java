@@ -179,8 +179,7 @@ abstract class LayersCase {
   }
 
   static NewObject object(String... attributes) {
-    return new NewObject(
-        Headers.of(attributes).set("Content-Type", "a/b"), Optional.empty(), false);
+    return new NewObject(Headers.of(attributes).set("Content-Type", "a/b"), Optional.empty());
   }
 
   static Reading reading(Headers request) {

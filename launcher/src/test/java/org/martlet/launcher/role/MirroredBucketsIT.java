@@ -49,7 +49,7 @@ class MirroredBucketsIT extends MirrorCase {
         .put(
             caller(),
             new Slot(in(into, "o"), any -> {}, clock, true),
-            new NewObject(Headers.of(fields).set("Content-Type", "a/b"), Optional.empty(), false),
+            new NewObject(Headers.of(fields).set("Content-Type", "a/b"), Optional.empty()),
             Body.empty());
     return clock.internal();
   }

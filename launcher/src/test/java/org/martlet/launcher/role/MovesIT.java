@@ -57,7 +57,7 @@ class MovesIT extends RewriteCase {
   /// @return its ETag
   private String put(int size, Encryption encryption) throws Exception {
     NewObject object =
-        new NewObject(Headers.of("Content-Type", "a/b", COLOR, "red"), Optional.empty(), false);
+        new NewObject(Headers.of("Content-Type", "a/b", COLOR, "red"), Optional.empty());
     return layers
         .objects()
         .write(CALLER, path, object.encrypted(encryption), Body.of(content(size)))
@@ -226,7 +226,7 @@ class MovesIT extends RewriteCase {
             CALLER,
             whole,
             Manifest.of(List.of(entry)),
-            new NewObject(attributes, Optional.empty(), false).encrypted(encryption));
+            new NewObject(attributes, Optional.empty()).encrypted(encryption));
     keys.areAway = true;
     without(2, 3);
     assertThat(transition("COLD")).isEqualTo(DEVICES_AWAY);

@@ -427,7 +427,6 @@ class NameCopyIT extends ImportCase {
         new NewObject(
             Headers.of("Content-Type", "a/b"),
             Optional.empty(),
-            false,
             () -> {
               copying.run();
               return new Headers();
@@ -462,7 +461,7 @@ class NameCopyIT extends ImportCase {
         .write(
             caller(),
             ObjectPath.object("AUTH_test", bucket.container(), "conditional"),
-            new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty(), false)
+            new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty())
                 .onlyIf(Optional.of(WriteCondition.ABSENT)),
             Body.empty());
 

@@ -660,7 +660,7 @@ class PlainWritesIT {
 
   private static Put put(Versioning versioning, String text, Transfer transfer) {
     Headers attributes = Headers.of("Content-Type", "text/plain", "X-Object-Meta-Text", text);
-    return new Put(versioning, Optional.empty(), attributes, Map.of(), transfer, Optional.empty());
+    return new Put(versioning, Optional.empty(), attributes, Map.of(), transfer);
   }
 
   private static PlainWriter writer(int rounds) {

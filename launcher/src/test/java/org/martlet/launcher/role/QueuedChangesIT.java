@@ -140,7 +140,7 @@ class QueuedChangesIT extends MirrorCase {
     buckets("early");
     List<String> marks = new ArrayList<>();
     NewObject slow =
-        new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty(), false)
+        new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty())
             .withLater(
                 () -> {
                   try {

@@ -151,8 +151,7 @@ abstract class RemovalCase extends NodeCase {
               Optional.empty(),
               Headers.of("Content-Type", "text/plain"),
               kind == Kind.LOCKABLE && n == 0 ? Map.of(Register.LEGAL_HOLD, "ON") : Map.of(),
-              Transfer.plain(Md5.hex(new byte[1])),
-              Optional.empty());
+              Transfer.plain(Md5.hex(new byte[1])));
       for (RingDevice device : object.primaries()) {
         assertThat(changeOn(device, object, put.at(at), Body.of(new byte[1])).status())
             .isEqualTo(201);

@@ -250,7 +250,7 @@ class ReplicasIT extends MirrorCase {
   void aCustomersKeyMakesItFail() throws Exception {
     pair(ALL);
     var object =
-        new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty(), false)
+        new NewObject(Headers.of("Content-Type", "a/b"), Optional.empty())
             .encrypted(Encryption.customer(new CustomerKey(new byte[CustomerKey.LENGTH])));
     String id =
         service

@@ -155,7 +155,7 @@ abstract class RewriteCase {
 
   Object put(int size, Optional<WriteCondition> condition) throws Exception {
     NewObject object =
-        new NewObject(Headers.of("Content-Type", "a/b", COLOR, "red"), Optional.empty(), false);
+        new NewObject(Headers.of("Content-Type", "a/b", COLOR, "red"), Optional.empty());
     return layers.objects().write(CALLER, path, object.onlyIf(condition), Body.of(content(size)));
   }
 

@@ -118,8 +118,7 @@ class RewritesIT extends RewriteCase {
               Optional.empty(),
               Headers.of("Content-Type", "a/b"),
               Map.of(),
-              wrong,
-              Optional.empty()),
+              wrong),
           size);
     }
 

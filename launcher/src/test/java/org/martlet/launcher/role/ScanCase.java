@@ -188,8 +188,7 @@ abstract class ScanCase extends CopyCase {
             Optional.empty(),
             Headers.of(attributes).set("Content-Type", "a/b"),
             Map.of(),
-            Transfer.plain(Md5.hex(bytes)),
-            Optional.empty());
+            Transfer.plain(Md5.hex(bytes)));
     toPrimaries(
         BackendRequest.of(put.at(now()), path, 0, "txtest").withBody(() -> Body.of(bytes)),
         replicas);

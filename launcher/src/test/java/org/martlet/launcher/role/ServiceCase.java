@@ -252,8 +252,7 @@ abstract class ServiceCase extends NodeCase {
         Optional.empty(),
         Headers.of(fields).set("Content-Type", "a/b"),
         registers,
-        Transfer.plain(MD5),
-        Optional.empty());
+        Transfer.plain(MD5));
   }
 
   /// Changes the object on some devices, and tells no other.

@@ -275,8 +275,7 @@ class StoredFieldsIT {
             Optional.empty(),
             Headers.of(TYPE, type),
             Map.of(),
-            Transfer.known(new Transfer.Checksums(Md5.hex(new byte[0]), 0)),
-            Optional.empty());
+            Transfer.known(new Transfer.Checksums(Md5.hex(new byte[0]), 0)));
     return new PlainWriter(machine.storage(), new TimestampSource(machine.clock()), 3)
         .begin(
             new NamedObject(ObjectPath.object("AUTH_main", "files", name)), put, Optional.empty())

@@ -131,8 +131,7 @@ class CodedRecordsIT {
         Optional.empty(),
         Headers.of("Content-Type", "a/b", Attributes.CODED, coded),
         Map.of(),
-        Transfer.known(new Transfer.Checksums(MD5, 0)),
-        Optional.empty());
+        Transfer.known(new Transfer.Checksums(MD5, 0)));
   }
 
   private int put(CodedBody body) throws Exception {

@@ -338,16 +338,6 @@ class ObjectServerIT {
   }
 
   @Test
-  void keepsAnObjectThatIsNotToBeReplaced() throws Exception {
-    assertThat(put("/a/c/o", bytes(1), at(1).add("If-None-Match", "*")).status()).isEqualTo(201);
-    assertThat(put("/a/c/o", bytes(2), at(2).add("If-None-Match", "*")).status()).isEqualTo(412);
-    assertThat(put("/a/c/o", bytes(200_000), at(2).add("If-None-Match", "*")).status())
-        .isEqualTo(412);
-    node.send("DELETE", "/a/c/o", "X-Timestamp", timestamp(3));
-    assertThat(put("/a/c/o", bytes(4), at(4).add("If-None-Match", "*")).status()).isEqualTo(201);
-  }
-
-  @Test
   void servesRanges() throws Exception {
     byte[] body = bytes(300_000);
     put("/a/c/o", body, at(1));
@@ -424,7 +414,7 @@ class ObjectServerIT {
     assertThat(node.send("HEAD", "/a/c/o").status()).isEqualTo(404);
     assertThat(get("/a/c/o", "X-Backend-Open-Expired", "true").status()).isEqualTo(200);
     assertThat(node.send("POST", "/a/c/o", "X-Timestamp", timestamp(11)).status()).isEqualTo(404);
-    assertThat(put("/a/c/o", bytes(1), at(12).add("If-None-Match", "*")).status()).isEqualTo(201);
+    assertThat(put("/a/c/o", bytes(1), at(12)).status()).isEqualTo(201);
   }
 
   @Test

@@ -232,14 +232,6 @@ class VersionsIT {
   }
 
   @Test
-  void aConditionIsOnWhatTheNameStandsFor() throws Exception {
-    put(1, "one", VERSIONED, "true");
-    assertThat(put(2, "two", VERSIONED, "true", "If-None-Match", "*").status()).isEqualTo(412);
-    send("DELETE", 3, VERSIONED, "true");
-    assertThat(put(4, "four", VERSIONED, "true", "If-None-Match", "*").status()).isEqualTo(201);
-  }
-
-  @Test
   void registersSurviveAPostAndBelongToTheirBody() throws Exception {
     put(1, "one", "X-Backend-Register-Tags", "a=1");
     String tags = "X-Backend-Register-Tags";

@@ -115,7 +115,7 @@ final class ObjectWrites {
       throws InterruptedException {
     try {
       Objects.NewObject wanted =
-          new Objects.NewObject(attributes, body.leaveMd5(), false, body::attributes)
+          new Objects.NewObject(attributes, body.leaveMd5(), body::attributes)
               .encrypted(how)
               .onlyIf(ConditionalWrites.in(request.headers()));
       return objects.write(request.caller(), path, wanted, body);

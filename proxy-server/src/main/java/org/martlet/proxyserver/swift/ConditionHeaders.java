@@ -21,20 +21,17 @@ final class ConditionHeaders {
 
   private ConditionHeaders() {}
 
-  static boolean isCreationOnly(Headers request) {
-    if (!request.contains("If-None-Match")) {
-      return false;
-    }
-    if (Conditions.names(request, "If-None-Match", "*") != Conditions.Match.YES) {
+  static Optional<WriteCondition> ofUpload(Headers request) {
+    Conditions.Match anyObject = Conditions.names(request, "If-None-Match", "*");
+    if (request.contains("If-None-Match") && anyObject != Conditions.Match.YES) {
       throw ApiException.badRequest("If-None-Match only supports *");
     }
-    return true;
-  }
-
-  /// Empty if there is none but [#isCreationOnly], which each device checks by itself.
-  static Optional<WriteCondition> ofUpload(Headers request) {
     Headers fields = fields(request);
-    return fields.copy().remove("If-None-Match").isEmpty()
+    // Conditions on dates hold of every missing object.
+    if (anyObject == Conditions.Match.YES && !fields.contains("If-Match")) {
+      return Optional.of(WriteCondition.ABSENT);
+    }
+    return fields.isEmpty()
         ? Optional.empty()
         : Optional.of(new Preconditions(fields, OptionalLong.empty(), false));
   }

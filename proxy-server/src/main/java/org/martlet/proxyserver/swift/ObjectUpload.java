@@ -10,6 +10,7 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.storageservice.object.Objects;
 import org.martlet.storageservice.object.Symlink;
+import org.martlet.storageservice.object.WriteCondition;
 
 /// Reads the headers of an upload, and makes its answer.
 public final class ObjectUpload {
@@ -29,15 +30,14 @@ public final class ObjectUpload {
     if (headers.getOr("X-Object-Manifest", "-").isEmpty()) {
       throw StoredHeaders.noManifest();
     }
-    boolean creationOnly = ConditionHeaders.isCreationOnly(headers);
+    Optional<WriteCondition> condition = ConditionHeaders.ofUpload(headers);
     String name = ObjectController.name(request.path());
     Headers kept =
         link.isEmpty()
             ? StoredHeaders.ofPut(headers, name, request.start())
             : SymlinkHeaders.stored(headers, link.get(), name, request.start());
     StoredHeaders.addClass(headers, kept);
-    return new Objects.NewObject(kept, etag(headers), creationOnly)
-        .onlyIf(ConditionHeaders.ofUpload(headers));
+    return new Objects.NewObject(kept, etag(headers)).onlyIf(condition);
   }
 
   private static void checkLength(Headers headers) {

@@ -154,6 +154,7 @@ class ArchivedObjectTest {
 
   @Test
   void whatIsToBeNewReplacesNothing() throws Exception {
+    fixture.fake.servers.all().forEach(FakeDevice::keepPromises);
     put("one");
     assertThat(put("two", "If-None-Match", "*")).isEqualTo(412);
     assertThat(archived()).isEmpty();

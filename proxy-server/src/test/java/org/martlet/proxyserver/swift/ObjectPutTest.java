@@ -166,6 +166,7 @@ class ObjectPutTest {
   @ParameterizedTest
   @ValueSource(ints = {SMALL, LARGE})
   void createsOnlyWhereNothingIs(int size) throws Exception {
+    fixture.primaries().forEach(FakeDevice::keepPromises);
     byte[] body = pattern(size);
     assertThat(fixture.put(body, "If-None-Match", "*").status()).isEqualTo(201);
     assertThat(fixture.put(pattern(size + 1), "If-None-Match", "*").status()).isEqualTo(412);

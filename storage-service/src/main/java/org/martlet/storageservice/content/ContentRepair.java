@@ -130,7 +130,7 @@ public record ContentRepair(
     Optional.ofNullable(whole.attributes().get(Attributes.STORAGE_CLASS))
         .ifPresent(name -> attributes.set(Attributes.STORAGE_CLASS, name));
     NewObject object =
-        new NewObject(attributes, Optional.of(part.hash()), false)
+        new NewObject(attributes, Optional.of(part.hash()))
             .encrypted(whole.isEncrypted() ? whole.encryption() : Encryption.BY_DEFAULT)
             .inScopeOf(whole.path());
     unmetered.write(new FollowUp(caller), address(whole.path(), part).path(), object, bytes);

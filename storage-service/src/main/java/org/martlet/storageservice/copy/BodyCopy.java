@@ -100,8 +100,7 @@ final class BodyCopy {
     SourceVersion version = download.version();
     Headers attributes = attributes(version);
     if (SourceAttributes.isManifest(version)) {
-      LargeObjects.write(
-          manifest(download), new NewObject(attributes, Optional.empty(), false), writer);
+      LargeObjects.write(manifest(download), new NewObject(attributes, Optional.empty()), writer);
       return copied(version, true);
     }
     SourceChecksums checksums = SourceChecksums.of(version);
@@ -110,7 +109,6 @@ final class BodyCopy {
         new NewObject(
                 attributes,
                 md5,
-                false,
                 () -> {
                   checksums.mustMatch(checked);
                   return new Headers();

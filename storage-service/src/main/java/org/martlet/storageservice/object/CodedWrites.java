@@ -159,7 +159,7 @@ final class CodedWrites {
   /// Only a guess: such a write is left to the record's devices, which refuse it before its body.
   private boolean isLikelyRefused(BodyStore records, ObjectTarget target, NewObject object)
       throws InterruptedException {
-    if (object.condition().isEmpty() && !object.creationOnly()) {
+    if (object.condition().isEmpty()) {
       return false;
     }
     Headers current = new Headers();
@@ -172,7 +172,7 @@ final class CodedWrites {
         return true;
       }
     }
-    return object.condition().orElse(WriteCondition.ABSENT).objection(current).isPresent();
+    return object.condition().get().objection(current).isPresent();
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -150,7 +150,7 @@ public final class CodingStore implements BodyStore {
           throw away;
         }
         // A write whose condition is expected to fail comes here, too.
-        BooleanSupplier isPlain = () -> object.condition().isEmpty() && !object.creationOnly();
+        BooleanSupplier isPlain = () -> object.condition().isEmpty();
         Stored stored = records.put(target, reportedIf(isPlain, target, object), peeked);
         coding.writer().tools().counts().add(FragmentCounts.Event.WRITE_DEFERRED);
         reportMisplaced(target, stored.at());

@@ -158,7 +158,7 @@ public final class ForeignWrites {
       stored.discard();
       ObjectHead head = stored.head();
       NewObject same =
-          new NewObject(StoredVersion.attributes(head), Optional.of(head.etag()), false)
+          new NewObject(StoredVersion.attributes(head), Optional.of(head.etag()))
               .encrypted(stored.encryption());
       var target =
           new ObjectTarget(

@@ -92,7 +92,7 @@ public record InPlaceEncrypter(
       Headers attributes = StoredVersion.attributes(found.head());
       noted.ifPresent(text -> attributes.set(Attributes.SLO_ENCRYPTION, text));
       Objects.NewObject same =
-          new Objects.NewObject(attributes, Optional.of(found.head().etag()), false)
+          new Objects.NewObject(attributes, Optional.of(found.head().etag()))
               .encrypted(mode(found, bucket))
               .inScopeOf(bucket);
       encrypting

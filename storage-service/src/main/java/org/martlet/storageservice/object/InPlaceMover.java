@@ -105,8 +105,7 @@ public record InPlaceMover(
     }
     Found found = open(stored, head);
     try {
-      Objects.NewObject next =
-          new Objects.NewObject(order.wanted(found.head()), Optional.empty(), false);
+      Objects.NewObject next = new Objects.NewObject(order.wanted(found.head()), Optional.empty());
       coded
           .rewriting(found.head())
           .put(

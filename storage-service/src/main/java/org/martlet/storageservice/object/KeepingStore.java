@@ -58,8 +58,7 @@ public final class KeepingStore implements BodyStore {
         object.repeats().isPresent()
             && content.length() > config.wholeBody().bytes()
             && target.versioning() == Versioning.NEVER
-            && object.condition().isEmpty()
-            && !object.creationOnly();
+            && object.condition().isEmpty();
     Optional<Stored> kept = mayStay ? keep(target, object) : Optional.empty();
     return kept.isPresent() ? kept.get() : below.put(target, object, content);
   }
@@ -129,13 +128,7 @@ public final class KeepingStore implements BodyStore {
     CodedBody.in(stored.attributes())
         .ifPresent(body -> attributes.set(Attributes.CODED, body.text()));
     Transfer kept = Transfer.kept(etag, stored.size().orElseThrow());
-    return new Put(
-        Versioning.NEVER,
-        Optional.empty(),
-        attributes,
-        Register.in(attributes),
-        kept,
-        Optional.empty());
+    return new Put(Versioning.NEVER, Optional.empty(), attributes, Register.in(attributes), kept);
   }
 
   @Override

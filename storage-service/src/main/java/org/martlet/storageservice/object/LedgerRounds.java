@@ -181,7 +181,6 @@ final class LedgerRounds implements ReplicatedStore.Rounds {
         put.version(),
         mark.addedTo(put.attributes(), target.path(), target.policy()),
         put.registers(),
-        put.transfer(),
-        put.ifNoneMatch());
+        put.transfer());
   }
 }

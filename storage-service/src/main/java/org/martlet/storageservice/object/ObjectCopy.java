@@ -112,7 +112,7 @@ public final class ObjectCopy implements AutoCloseable {
     if (!segments.isEmpty() && attributes.getOr(Attributes.DLO_MANIFEST, "").isEmpty()) {
       attributes.set(Attributes.DLO_MANIFEST, segments);
     }
-    return new NewObject(attributes, isWhole ? etag() : Optional.empty(), false);
+    return new NewObject(attributes, isWhole ? etag() : Optional.empty());
   }
 
   private boolean isWhole() {
@@ -151,7 +151,7 @@ public final class ObjectCopy implements AutoCloseable {
       attributes.set(BackendHeaders.COMMIT_BY, deadline.internal());
     }
     boolean keeps = source.isEncrypted() || Attributes.isMadeOfParts(attributes);
-    return new NewObject(attributes, etag(), false)
+    return new NewObject(attributes, etag())
         .encrypted(keeps ? source.encryption() : Encryption.BY_DEFAULT);
   }
 

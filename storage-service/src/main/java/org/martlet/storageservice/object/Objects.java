@@ -48,8 +48,6 @@ public interface Objects {
   ///
   /// @param attributes the attributes to store with it
   /// @param etag the MD5 that the body must have, in hexadecimal
-  /// @param creationOnly whether the write fails if the name exists. Each device checks this by
-  ///     itself, so two simultaneous writers may both succeed
   /// @param condition an exclusive condition, see [WriteCondition]
   /// @param later further attributes, which replace those of the same name. Read once, after the
   ///     whole body was read, since they may depend on it
@@ -60,18 +58,15 @@ public interface Objects {
   record NewObject(
       Headers attributes,
       Optional<String> etag,
-      boolean creationOnly,
       Optional<WriteCondition> condition,
       Supplier<Headers> later,
       Encryption encryption,
       Optional<ObjectPath> bucket,
       Optional<String> repeats) {
-    public NewObject(
-        Headers attributes, Optional<String> etag, boolean creationOnly, Supplier<Headers> later) {
+    public NewObject(Headers attributes, Optional<String> etag, Supplier<Headers> later) {
       this(
           attributes,
           etag,
-          creationOnly,
           Optional.empty(),
           later,
           Encryption.BY_DEFAULT,
@@ -79,8 +74,8 @@ public interface Objects {
           Optional.empty());
     }
 
-    public NewObject(Headers attributes, Optional<String> etag, boolean creationOnly) {
-      this(attributes, etag, creationOnly, Headers::new);
+    public NewObject(Headers attributes, Optional<String> etag) {
+      this(attributes, etag, Headers::new);
     }
 
     /// The further attributes, once the whole body was read.
@@ -95,23 +90,20 @@ public interface Objects {
 
     /// The same with other attributes and another ETag of the body.
     public NewObject with(Headers others, Optional<String> otherEtag) {
-      return new NewObject(
-          others, otherEtag, creationOnly, condition, later, encryption, bucket, repeats);
+      return new NewObject(others, otherEtag, condition, later, encryption, bucket, repeats);
     }
 
     /// The same, if a condition holds.
     public NewObject onlyIf(Optional<WriteCondition> holds) {
-      return new NewObject(
-          attributes, etag, creationOnly, holds, later, encryption, bucket, repeats);
+      return new NewObject(attributes, etag, holds, later, encryption, bucket, repeats);
     }
 
     public NewObject withLater(Supplier<Headers> others) {
-      return new NewObject(
-          attributes, etag, creationOnly, condition, others, encryption, bucket, repeats);
+      return new NewObject(attributes, etag, condition, others, encryption, bucket, repeats);
     }
 
     public NewObject encrypted(Encryption how) {
-      return new NewObject(attributes, etag, creationOnly, condition, later, how, bucket, repeats);
+      return new NewObject(attributes, etag, condition, later, how, bucket, repeats);
     }
 
     /// The same as data of a bucket that is stored elsewhere, such as a part.
@@ -119,12 +111,11 @@ public interface Objects {
     /// @param path of that bucket, or of an object in it
     public NewObject inScopeOf(ObjectPath path) {
       return new NewObject(
-          attributes, etag, creationOnly, condition, later, encryption, Optional.of(path), repeats);
+          attributes, etag, condition, later, encryption, Optional.of(path), repeats);
     }
 
     public NewObject repeating(Optional<String> current) {
-      return new NewObject(
-          attributes, etag, creationOnly, condition, later, encryption, bucket, current);
+      return new NewObject(attributes, etag, condition, later, encryption, bucket, current);
     }
   }
 

@@ -110,7 +110,7 @@ public final class PlainObjects implements Objects {
   public Stored write(Caller caller, ObjectPath path, NewObject object, Body body)
       throws InterruptedException {
     ContainerInfo container = access.writable(caller, path, object.attributes());
-    if (object.creationOnly() || object.condition().isPresent()) {
+    if (object.condition().isPresent()) {
       container.mirrors().mustBeHomeOf(path);
       access.sourceOf(container).bringCurrent(caller, path);
     } else {

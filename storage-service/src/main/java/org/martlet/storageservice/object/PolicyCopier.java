@@ -46,8 +46,7 @@ public record PolicyCopier(
           .with(RewriteRound.copying(coding.writer().cluster(), original.version, at))
           .put(
               target(original.path, to),
-              new Objects.NewObject(
-                  LedgerMark.removedFrom(read.attributes()), Optional.empty(), false),
+              new Objects.NewObject(LedgerMark.removedFrom(read.attributes()), Optional.empty()),
               new PacedContent(new StoredContent(found, read.etag()), budget));
     } finally {
       found.body().close();

@@ -133,19 +133,18 @@ public final class ReplicatedStore implements BodyStore {
 
   private Stored put(ObjectTarget target, NewObject object, Content content, ByteSize enough)
       throws InterruptedException {
-    boolean creationOnly = object.creationOnly() && object.condition().isEmpty();
     Optional<byte[]> whole = content.whole(enough);
     Put put;
     Round.Delivery delivery;
-    if (whole.isPresent() && !creationOnly) {
+    if (whole.isPresent()) {
       Headers attributes = object.attributes().copy();
       object.completed(content.etag()).forEach(attributes::set);
       CRC32C crc = new CRC32C();
       crc.update(whole.get());
-      put = command(target, attributes, Transfer.known(checksums(content, crc)), false);
+      put = command(target, attributes, Transfer.known(checksums(content, crc)));
       delivery = round -> round.send(whole.get());
     } else {
-      put = command(target, object.attributes(), Transfer.streamed(content.length()), creationOnly);
+      put = command(target, object.attributes(), Transfer.streamed(content.length()));
       delivery =
           round -> {
             try (SharedMemory.Part memory = memory(target);
@@ -158,15 +157,9 @@ public final class ReplicatedStore implements BodyStore {
     return new Stored(content.etag(), at, put.addsVersion());
   }
 
-  private static Put command(
-      ObjectTarget target, Headers attributes, Transfer transfer, boolean creationOnly) {
+  private static Put command(ObjectTarget target, Headers attributes, Transfer transfer) {
     return new Put(
-        target.versioning(),
-        Optional.empty(),
-        attributes,
-        Register.in(attributes),
-        transfer,
-        creationOnly ? Optional.of("*") : Optional.empty());
+        target.versioning(), Optional.empty(), attributes, Register.in(attributes), transfer);
   }
 
   private static Transfer.Checksums checksums(Content content, CRC32C crc)

@@ -62,8 +62,7 @@ record RewriteRound(
               Optional.of(version),
               put.attributes(),
               Register.in(put.attributes()),
-              put.transfer(),
-              Optional.empty());
+              put.transfer());
       delivery.in(
           new RewriteRound(
               cluster,

@@ -65,7 +65,7 @@ class StorageClassesTest {
   @ParameterizedTest
   @CsvSource({"OWN, OWN", "COLD, COLD", "OLD,", "WIDE,"})
   void anArchivedCopyKeepsOnlyAClassThatItsBucketTakes(String name, String kept) {
-    var copy = new NewObject(Headers.of(Attributes.STORAGE_CLASS, name), Optional.empty(), false);
+    var copy = new NewObject(Headers.of(Attributes.STORAGE_CLASS, name), Optional.empty());
 
     assertThat(classes.fitted(BUCKET, copy).attributes().get(Attributes.STORAGE_CLASS))
         .isEqualTo(kept);

@@ -66,10 +66,7 @@ class LargeObjectsTest {
     LargeObjects.Checked checked = large.check(caller, path, pieces);
     assertThat(checked.problems()).isEmpty();
     large.write(
-        caller,
-        path,
-        checked.manifest(),
-        new Objects.NewObject(new Headers(), Optional.empty(), false));
+        caller, path, checked.manifest(), new Objects.NewObject(new Headers(), Optional.empty()));
   }
 
   private LargeObjects.Deleted delete() throws Exception {

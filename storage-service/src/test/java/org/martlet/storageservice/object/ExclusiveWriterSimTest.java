@@ -149,8 +149,7 @@ class ExclusiveWriterSimTest {
                     Optional.empty(),
                     new Headers(),
                     Map.of(),
-                    Transfer.streamed(body.length),
-                    Optional.empty());
+                    Transfer.streamed(body.length));
             BackendRequest put =
                 target.request(claim.change(command)).withBody(() -> Body.of(body));
             return new Sent<>(content, cluster.exclusiveWrites().change(claim, put));

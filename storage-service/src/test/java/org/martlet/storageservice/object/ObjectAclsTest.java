@@ -51,16 +51,13 @@ class ObjectAclsTest {
     layers
         .objects()
         .write(
-            caller,
-            theirs,
-            new Objects.NewObject(plain, Optional.empty(), false),
-            Body.of(new byte[5]));
+            caller, theirs, new Objects.NewObject(plain, Optional.empty()), Body.of(new byte[5]));
     Headers leading =
         new Symlink(Optional.of("b"), "c", "secret", Optional.empty(), OptionalLong.empty())
             .addTo(plain.copy());
     layers
         .objects()
-        .write(caller, link, new Objects.NewObject(leading, Optional.empty(), false), Body.empty());
+        .write(caller, link, new Objects.NewObject(leading, Optional.empty()), Body.empty());
 
     assertThatThrownBy(
             () -> layers.acls().replace(caller, link, Optional.empty(), PublicAcl.EVERYBODY))

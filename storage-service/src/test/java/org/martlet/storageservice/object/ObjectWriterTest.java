@@ -65,13 +65,15 @@ class ObjectWriterTest {
 
   private static Objects.NewObject object(boolean creationOnly, Supplier<Headers> later) {
     Headers attributes = Headers.of("Content-Type", "text/plain", LATE, "early");
-    return new Objects.NewObject(attributes, Optional.empty(), creationOnly, later);
+    return new Objects.NewObject(attributes, Optional.empty(), later)
+        .onlyIf(Optional.of(WriteCondition.ABSENT).filter(absent -> creationOnly));
   }
 
   /// Known before the devices are asked, or only when they have the body.
   @ParameterizedTest
   @ValueSource(ints = {0, 1000, 300_000})
   void storesWhatIsKnownOnlyAfterTheBodyOnEveryDevice(int size) throws Exception {
+    fake.primaries("a", "c", "o").forEach(FakeDevice::keepPromises);
     for (boolean creationOnly : new boolean[] {true, false}) {
       boolean[] ended = new boolean[1];
       Body body = Bodies.sliced(new byte[size], () -> ended[0] = true);
@@ -199,7 +201,7 @@ class ObjectWriterTest {
         .forEach(device -> device.always(new FakeDevice.Trick.Answer(501, new Headers())));
     Headers attributes = Headers.of("Content-Type", "text/plain");
     ObjectTags.add(new Tags(Map.of("a", "1")), attributes);
-    Objects.NewObject tagged = new Objects.NewObject(attributes, Optional.empty(), false);
+    Objects.NewObject tagged = new Objects.NewObject(attributes, Optional.empty());
 
     assertThatThrownBy(() -> put(tagged, Body.of(new byte[size])))
         .isInstanceOfSatisfying(

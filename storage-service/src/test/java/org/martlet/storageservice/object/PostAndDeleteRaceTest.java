@@ -65,13 +65,7 @@ class PostAndDeleteRaceTest {
   @Test
   void aPostThatOnePrimaryHasTakenIsNotRefusedWhenItIsSentAgain() throws InterruptedException {
     Put put =
-        new Put(
-            Versioning.NEVER,
-            Optional.empty(),
-            new Headers(),
-            Map.of(),
-            Transfer.streamed(1),
-            Optional.empty());
+        new Put(Versioning.NEVER, Optional.empty(), new Headers(), Map.of(), Transfer.streamed(1));
     Set<String> reached = new HashSet<>();
     beforePost =
         (device, post) -> {

@@ -91,8 +91,7 @@ final class SimulatedProxy {
   /// The object's note is its content.
   void put(ObjectTarget target, String content, Optional<WriteCondition> condition)
       throws InterruptedException {
-    NewObject object =
-        new NewObject(Headers.of(RegisterDevices.NOTE, content), Optional.empty(), false);
+    NewObject object = new NewObject(Headers.of(RegisterDevices.NOTE, content), Optional.empty());
     Body body = Body.of(content.getBytes(StandardCharsets.UTF_8));
     try (var sent = new Intake(ByteSize.ofMiB(1), Md5Groups.onCallers()).open(body)) {
       new ReplicatedStore(reader, writer(), CONFIG, new SharedMemory(1 << 30))

@@ -27,9 +27,7 @@ import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
 import org.martlet.objectserver.state.Etag;
 import org.martlet.objectserver.state.ObjectClocks;
-import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
-import org.martlet.objectserver.state.ObjectState;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.IndexedObject;
@@ -37,6 +35,7 @@ import org.martlet.objectserver.store.KeptBody;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.NewBody;
+import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
 
 /// Decides about one PUT before its body is received, and stores it afterwards.
@@ -113,10 +112,7 @@ final class PutReception implements BodyReception.Receiver {
     }
     Refused objection;
     DeviceChange change = request.call().change();
-    if (request.isConditional()) {
-      objection = request.objection(request.call().stored());
-    } else if (change.isTentative()
-        || (change.heedsPromises() && !request.transfer().hasTrailers())) {
+    if (change.isTentative() || (change.heedsPromises() && !request.transfer().hasTrailers())) {
       // Without trailers, the commit checks it: the refusal depends on the body.
       objection = null;
     } else {
@@ -186,27 +182,7 @@ final class PutReception implements BodyReception.Receiver {
     if (rewrite.isPresent()) {
       return rewrite.get().submit(record, stored, due);
     }
-    Mutation put = new Mutation.Put(record, stored, request.precondition(), due);
-    return request.call().submit(condition(), put);
-  }
-
-  /// A condition is about the current version. If that is not the record that is written, its state
-  /// is read now, and must be the same at the commit.
-  private Guard condition() throws StoreFault {
-    ObjectKey written = request.call().key();
-    if (!request.isConditional()) {
-      return Guard.NONE;
-    }
-    ObjectKey current = device.store().current(written.own());
-    if (current.equals(written)) {
-      return Guard.NONE;
-    }
-    Optional<ObjectState> there = request.call().with(current).stored();
-    Refused objection = request.objection(there);
-    if (objection != null) {
-      TentativeChanges.checkPromise(request.call());
-      throw objection;
-    }
-    return Guard.unchanged(there);
+    Mutation put = new Mutation.Put(record, stored, Precondition.NONE, due);
+    return request.call().submit(Guard.NONE, put);
   }
 }

@@ -16,10 +16,8 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.Transfer.Checksums;
 import org.martlet.objectserver.outbox.ListingRows;
 import org.martlet.objectserver.state.Etag;
-import org.martlet.objectserver.state.Forms;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
-import org.martlet.objectserver.store.Precondition;
 
 /// The command of a PUT, checked as far as possible without the body.
 ///
@@ -79,34 +77,6 @@ record PutRequest(
 
   Transfer transfer() {
     return put.transfer();
-  }
-
-  /// The reason why this PUT may not replace the stored object; null if it may.
-  @Nullable Refused objection(Optional<ObjectState> stored) {
-    if (stored.isEmpty()) {
-      return null;
-    }
-    if (!isWanted(stored.get())) {
-      return Answers.preconditionFailed();
-    }
-    Timestamp data = stored.get().data().timestamp();
-    return timestamp().isAfter(data) ? null : Answers.conflict(data);
-  }
-
-  /// Whether If-None-Match allows this body to replace that object.
-  private boolean isWanted(ObjectState stored) {
-    return !Expiry.isShown(stored, call.expiryTime())
-        || !Conditions.namesWeakly(put.ifNoneMatch().orElse(""), Forms.shownEtag(stored.data()));
-  }
-
-  boolean isConditional() {
-    return put.ifNoneMatch().isPresent();
-  }
-
-  Precondition precondition() {
-    return isConditional()
-        ? current -> current.isEmpty() || isWanted(current.get().record().state())
-        : Precondition.NONE;
   }
 
   /// The record of a complete body, if its checksums are the announced ones.

@@ -51,8 +51,7 @@ record ClusterWrites(ReplicaStore store, Caller caller, ObjectPath path, Inflow 
       throws InterruptedException {
     VersionContent.Payload payload = offer.content().payload();
     NewObject object =
-        new NewObject(attributes(offer), Optional.of(payload.etag()), false)
-            .encrypted(encryption(offer));
+        new NewObject(attributes(offer), Optional.of(payload.etag())).encrypted(encryption(offer));
     if (payload.form() == VersionContent.Form.WHOLE) {
       Admission.must(body.length() == payload.size(), "size");
       write(offer, object, body, guard);
