@@ -136,8 +136,7 @@ final class JsonRoutes {
     var storage = services.bucketStorage(jobs.moves());
     return Stream.of(
             new BackfillRequests(jobs.encryption(), services.keys(), services.cache()).routes(),
-            new BucketRequests(
-                    containers, layers.tags(), services.uploads(), cluster.eventReceivers())
+            new BucketRequests(containers, layers, services.uploads(), cluster.eventReceivers())
                 .routes(),
             new EncryptionRequests(services.encryption(), locks).routes(),
             new MoveRequests(jobs.moves(), storage, services.cache(), process.clock()).routes(),

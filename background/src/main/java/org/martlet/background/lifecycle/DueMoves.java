@@ -60,7 +60,11 @@ final class DueMoves {
         container.versioning() != Versioning.ON
             && head.get().version().isNull()
             && rules
-                .end(listed.name(), listed.size(), head.get().tags(), head.get().data())
+                .end(
+                    listed.name(),
+                    head.get().sizeForRules(listed.size()),
+                    head.get().tags(),
+                    head.get().data())
                 .filter(end -> end.day() <= container.today())
                 .isPresent();
     return goes ? Outcome.STAYS : move(container, due, listed, head.get());
@@ -89,7 +93,10 @@ final class DueMoves {
   /// Whether a rule removes an old version, however many newer ones there are.
   private static boolean expires(Rules rules, Aged listed, ObjectHead head, long today) {
     return rules.all().stream()
-        .filter(rule -> rule.enabled() && rule.filter().takes(listed.name(), listed.size()))
+        .filter(
+            rule ->
+                rule.enabled()
+                    && rule.filter().takes(listed.name(), head.sizeForRules(listed.size())))
         .filter(rule -> rule.filter().takes(head.tags()))
         .flatMap(rule -> rule.versions().stream())
         .anyMatch(old -> old.newer() == 0 && Days.due(listed.day(), old.days()) <= today);
@@ -100,7 +107,7 @@ final class DueMoves {
 
     String present = Attributes.storageClass(head.attributes());
     for (Move move : due) {
-      if (move.takes(listed.name(), listed.size(), head.tags(), present)) {
+      if (move.takes(listed.name(), head.sizeForRules(listed.size()), head.tags(), present)) {
         return transition(container.object(listed.name()), head, move.storageClass());
       }
     }

@@ -46,7 +46,7 @@ final class DueObjects {
         head ->
             Days.of(head.data()) == listed.day()
                 && rules
-                    .end(listed.name(), listed.size(), head.tags(), head.data())
+                    .end(listed.name(), head.sizeForRules(listed.size()), head.tags(), head.data())
                     .filter(end -> end.day() <= container.today())
                     .isPresent()
                 && hasListedSize(container, rules, listed));

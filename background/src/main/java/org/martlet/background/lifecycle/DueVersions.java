@@ -64,6 +64,7 @@ final class DueVersions {
     // What was written without versioning may have been written again since it was listed.
     if (!(head.isLive() || head.isMarker())
         || Days.of(head.data()) > wanted.last()
+        || !filter.takes(listed.name(), head.sizeForRules(listed.size()))
         || !filter.takes(head.tags())) {
       return Outcome.STAYS;
     }

@@ -25,7 +25,7 @@ public record Move(Rule rule, Transition transition) {
 
   /// Whether it selects an object that has this class now, whatever its age is.
   public boolean takes(String name, long size, Map<String, String> tags, String present) {
-    return size >= least()
+    return Math.max(size, 0) >= least()
         && rule.filter().takes(name, size)
         && rule.filter().takes(tags)
         && ClassOrder.isColder(storageClass(), present);

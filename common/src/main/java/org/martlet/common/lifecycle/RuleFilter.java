@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.martlet.common.json.OrEmpty;
+import org.martlet.common.protocol.ListingRow;
 
 /// The conditions for the objects of a rule. All of them must hold.
 ///
@@ -38,7 +39,7 @@ public record RuleFilter(
   public boolean takes(String name, long size) {
     return name.startsWith(prefix.orElse(""))
         && (greaterThan.isEmpty() || size > greaterThan.getAsLong())
-        && (lessThan.isEmpty() || size < lessThan.getAsLong());
+        && (lessThan.isEmpty() || (size != ListingRow.UNKNOWN_SIZE && size < lessThan.getAsLong()));
   }
 
   /// Whether an object has the tags.

@@ -208,6 +208,12 @@ public final class Attributes {
     return attributes.getOr(STORAGE_CLASS, StoragePolicy.STANDARD);
   }
 
+  /// Whether an object is a symlink or a dynamic large object, whose size follows from others.
+  public static boolean isIndirect(Headers attributes) {
+    return attributes.contains(SYMLINK_TARGET)
+        || (!attributes.getOr(DLO_MANIFEST, "").isEmpty() && !attributes.contains(SLO_FLAG));
+  }
+
   /// Whether an object was uploaded in parts.
   public static boolean isMadeOfParts(Headers attributes) {
     return attributes.contains(UPLOAD_ID);

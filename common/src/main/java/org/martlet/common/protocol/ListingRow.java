@@ -31,6 +31,13 @@ public record ListingRow(
     String contentType,
     int policy,
     ListedVersion version) {
+  /// The value of `swift_bytes` in the content type of a dynamic large object. It sorts after every
+  /// number, so it wins a merge.
+  public static final String DYNAMIC_SIZE = "dynamic";
+
+  /// The size of a symlink or a dynamic large object for lifecycle rules. It fits no size filter.
+  public static final long UNKNOWN_SIZE = -1;
+
   /// The row of a name without versions.
   public ListingRow(
       String name,

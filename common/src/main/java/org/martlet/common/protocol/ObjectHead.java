@@ -195,6 +195,11 @@ public final class ObjectHead {
     return Optional.ofNullable(headers.get(BackendHeaders.CRC32C));
   }
 
+  /// The size by which lifecycle rules select the object, if its row has this one.
+  public long sizeForRules(long listed) {
+    return Attributes.isIndirect(headers) ? ListingRow.UNKNOWN_SIZE : listed;
+  }
+
   /// When the object expires, in seconds since the epoch; 0 for never.
   public long deleteAt() {
     return number(headers.getOr(Attributes.DELETE_AT, "")).orElse(0);

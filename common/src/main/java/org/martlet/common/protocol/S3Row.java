@@ -14,6 +14,8 @@ package org.martlet.common.protocol;
 /// @param isDeletion whether this version is a delete marker
 /// @param storageClass empty for `STANDARD`
 /// @param foreignId the id that an imported version had at its source; otherwise empty
+/// @param isIndirect whether it may be a symlink or a dynamic large object. Rows that come from
+///     container servers lack the size and the ETag of their content
 public record S3Row(
     String name,
     boolean isPrefix,
@@ -24,21 +26,8 @@ public record S3Row(
     boolean isLatest,
     boolean isDeletion,
     String storageClass,
-    String foreignId) {
-  /// A row that was not imported.
-  public S3Row(
-      String name,
-      boolean isPrefix,
-      long bytes,
-      String etag,
-      long modified,
-      String version,
-      boolean isLatest,
-      boolean isDeletion,
-      String storageClass) {
-    this(name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, storageClass, "");
-  }
-
+    String foreignId,
+    boolean isIndirect) {
   /// A row without a storage class.
   public S3Row(
       String name,
@@ -49,7 +38,7 @@ public record S3Row(
       String version,
       boolean isLatest,
       boolean isDeletion) {
-    this(name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, "");
+    this(name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, "", "", false);
   }
 
   public static S3Row prefix(String name) {
@@ -61,24 +50,36 @@ public record S3Row(
   }
 
   public S3Row withEtag(String other) {
+    return with(bytes, other, foreignId, isIndirect);
+  }
+
+  public S3Row withForeignId(String id) {
+    return with(bytes, etag, id, isIndirect);
+  }
+
+  /// The same row with what a read of the object has shown.
+  public S3Row withContent(long size, String tag, boolean indirect) {
+    return with(size, tag, foreignId, indirect);
+  }
+
+  /// The size by which lifecycle rules select the object.
+  public long sizeForRules() {
+    return isIndirect ? ListingRow.UNKNOWN_SIZE : bytes;
+  }
+
+  private S3Row with(long size, String tag, String id, boolean indirect) {
     return new S3Row(
         name,
         isPrefix,
-        bytes,
-        other,
+        size,
+        tag,
         modified,
         version,
         isLatest,
         isDeletion,
         storageClass,
-        foreignId);
-  }
-
-  public S3Row withForeignId(String id) {
-    return id.equals(foreignId)
-        ? this
-        : new S3Row(
-            name, isPrefix, bytes, etag, modified, version, isLatest, isDeletion, storageClass, id);
+        id,
+        indirect);
   }
 
   /// The version's id for clients.

@@ -36,6 +36,7 @@ public final class S3Rows {
   private static final int DELETION = 4;
   private static final int CLASS = 8;
   private static final int FOREIGN = 16;
+  private static final int INDIRECT = 32;
 
   private S3Rows() {}
 
@@ -59,7 +60,8 @@ public final class S3Rows {
               | (row.isLatest() ? LATEST : 0)
               | (row.isDeletion() ? DELETION : 0)
               | (row.storageClass().isEmpty() ? 0 : CLASS)
-              | (row.foreignId().isEmpty() ? 0 : FOREIGN);
+              | (row.foreignId().isEmpty() ? 0 : FOREIGN)
+              | (row.isIndirect() ? INDIRECT : 0);
       out.put((byte) flags).putLong(row.bytes()).putLong(row.modified());
       put(out, row.name());
       put(out, row.etag());
@@ -125,7 +127,7 @@ public final class S3Rows {
       int flags = in.get();
       long bytes = in.getLong();
       long modified = in.getLong();
-      if ((flags & ~(PREFIX | LATEST | DELETION | CLASS | FOREIGN)) != 0
+      if ((flags & ~(PREFIX | LATEST | DELETION | CLASS | FOREIGN | INDIRECT)) != 0
           || bytes < 0
           || modified < 0
           || modified > LAST_SECOND) {
@@ -141,7 +143,8 @@ public final class S3Rows {
           (flags & LATEST) != 0,
           (flags & DELETION) != 0,
           (flags & CLASS) != 0 ? text(in) : "",
-          (flags & FOREIGN) != 0 ? text(in) : "");
+          (flags & FOREIGN) != 0 ? text(in) : "",
+          (flags & INDIRECT) != 0);
     } catch (BufferUnderflowException e) {
       throw new IOException("a row is longer than its group", e);
     }

@@ -25,7 +25,9 @@ class S3RowsTest {
               "",
               false,
               false,
-              "COLD"),
+              "COLD",
+              "",
+              false),
           S3Row.prefix("dir/"),
           new S3Row("k", false, 0, "\"e\"", 5, "null", true, true));
 

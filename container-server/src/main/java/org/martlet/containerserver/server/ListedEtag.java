@@ -87,7 +87,11 @@ record ListedEtag(String hash, Map<String, String> known, String storageClass) {
         Conditions.unquoted(end < 0 ? hash : hash.substring(0, end)),
         known.getOrDefault(S3, known.getOrDefault(LARGE, "")),
         Conditions.unquoted(known.getOrDefault(ETAG, "")),
-        known.containsKey(TARGET));
+        isLink());
+  }
+
+  boolean isLink() {
+    return known.containsKey(TARGET);
   }
 
   /// The length of a static link's target.

@@ -77,6 +77,8 @@ final class S3Views {
         version,
         isLatest,
         false,
-        etag.storageClass());
+        etag.storageClass(),
+        "",
+        etag.isLink() || ListedSize.mayBeDynamic(row));
   }
 }

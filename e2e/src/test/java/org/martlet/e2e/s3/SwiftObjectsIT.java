@@ -48,12 +48,12 @@ class SwiftObjectsIT {
     LINK_TO_LARGE(JOINED, md5("") + "-N", "X-Symlink-Target", PLAIN + "/large");
 
     private final String read;
-    private final String listed;
+    private final String stored;
     private final List<String> headers;
 
-    Kind(String read, String listed, String... headers) {
+    Kind(String read, String stored, String... headers) {
       this.read = quoted(read);
-      this.listed = quoted(listed);
+      this.stored = quoted(stored);
       this.headers = List.of(headers);
     }
   }
@@ -155,9 +155,9 @@ class SwiftObjectsIT {
       make(kind, bucket, key);
       assertThat(swift.list(bucket)).contains(key);
       assertThat(s3.listObjectsV2(in -> in.bucket(bucket).prefix(key)).contents())
-          .allSatisfy(row -> assertThat(row.eTag()).isEqualTo(kind.listed));
+          .allSatisfy(row -> assertThat(row.eTag()).isEqualTo(kind.read));
       assertThat(s3.listObjectVersions(in -> in.bucket(bucket).prefix(key)).versions())
-          .allSatisfy(row -> assertThat(row.eTag()).isEqualTo(kind.listed));
+          .allSatisfy(row -> assertThat(row.eTag()).isEqualTo(kind.read));
     }
   }
 
@@ -167,7 +167,7 @@ class SwiftObjectsIT {
     String key = "changed-" + kind;
     make(kind, PLAIN, key);
     gets(412, () -> s3.deleteObject(of -> of.bucket(PLAIN).key(key).ifMatch(md5("other") + "-N")));
-    s3.deleteObject(of -> of.bucket(PLAIN).key(key).ifMatch(kind.listed));
+    s3.deleteObject(of -> of.bucket(PLAIN).key(key).ifMatch(kind.stored));
     make(kind, PLAIN, key);
     s3.putObject(to -> to.bucket(PLAIN).key(key).ifMatch(kind.read), RequestBody.fromString("new"));
     assertThat(get(object(key))).isEqualTo("new");

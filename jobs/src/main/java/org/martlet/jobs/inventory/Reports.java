@@ -12,6 +12,7 @@ import org.martlet.common.peer.Budget;
 import org.martlet.jobs.Run;
 import org.martlet.jobs.Runner;
 import org.martlet.jobs.inventory.ReportJob.Stage;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.SmallObjects;
 import org.martlet.storageservice.StoredDocument;
 import org.martlet.storageservice.container.Containers;
@@ -46,6 +47,7 @@ public final class Reports {
   record Services(
       Containers containers,
       Objects objects,
+      ListedContent content,
       SmallObjects states,
       InstantSource clock,
       int fileBytes,
@@ -61,6 +63,7 @@ public final class Reports {
         new Services(
             service.containers(),
             service.layers().objects(),
+            new ListedContent(service.layers().objects(), service.containers()),
             states(service),
             service.own().clock(),
             FILE_BYTES,

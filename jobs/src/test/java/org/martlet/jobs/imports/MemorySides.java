@@ -112,7 +112,8 @@ final class MemorySides implements Sides {
                     one.latest(),
                     one.deleteMarker(),
                     "",
-                    one.id().filter(id -> !id.equals("null")).orElse("")))
+                    one.id().filter(id -> !id.equals("null")).orElse(""),
+                    false))
         .toList();
   }
 

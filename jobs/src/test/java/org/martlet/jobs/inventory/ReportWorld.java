@@ -34,6 +34,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.jobs.Runner;
 import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.MemoryObjects;
 import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.SmallObjects;
@@ -135,7 +136,13 @@ final class ReportWorld {
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     return new Reports(
         new Reports.Services(
-            containers, new Watched(step), states(step), () -> now, 1, Budget.unlimited()),
+            containers,
+            new Watched(step),
+            new ListedContent(new Watched(step), containers),
+            states(step),
+            () -> now,
+            1,
+            Budget.unlimited()),
         new Runner(() -> now, BEAT));
   }
 

@@ -40,6 +40,7 @@ import org.martlet.proxyserver.s3.listing.Listings;
 import org.martlet.proxyserver.s3.listing.ObjectsQuery;
 import org.martlet.proxyserver.s3.listing.Owner;
 import org.martlet.proxyserver.s3.listing.VersionsQuery;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.container.AccountLimits;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.Caller;
@@ -404,9 +405,11 @@ class BucketListIT {
     InfoCache cache = new AllExist();
     TimestampSource clock = new TimestampSource(() -> Instant.EPOCH);
     Accounts accounts = new Accounts(servers, cache, clock, policies, false);
+    Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     return new Listings(
         accounts,
-        new Containers(servers, accounts, cache, policies, AccountLimits.NONE),
+        containers,
+        new ListedContent(null, containers),
         new ClusterSecret(new byte[] {1}),
         10_000,
         new SharedMemory(1 << 30));

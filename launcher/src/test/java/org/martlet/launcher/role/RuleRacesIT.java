@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.background.ServiceStatus;
 import org.martlet.background.backend.Majorities;
+import org.martlet.background.backend.Place;
 import org.martlet.background.lifecycle.HttpAgedSource;
 import org.martlet.background.lifecycle.LifecycleConfig;
 import org.martlet.background.lifecycle.LifecycleExpirer;
@@ -105,6 +106,32 @@ class RuleRacesIT extends ServiceCase {
     Timestamp at = new Timestamp(daysAgo(age).ticks(), LockableVersion.offset(age, isLockable));
     change(ALL, put(Versioning.ON, registers), at);
     return new VersionId(at);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "X-Object-Manifest,false",
+    "X-Object-Manifest,true",
+    Attributes.SYMLINK_TARGET + ",false"
+  })
+  void aSizeFilterMatchesNoObjectWhoseContentIsElsewhere(String attribute, boolean isNoncurrent)
+      throws Exception {
+    send("POST", bucket.path(), "", "X-Versions-Enabled", "true");
+    Timestamp at = daysAgo(5);
+    change(ALL, put(Versioning.ON, Map.of(), attribute, "other/large"), at);
+    if (isNoncurrent) {
+      version(4, false, Map.of());
+    }
+    String action = isNoncurrent ? "old=1" : "days=1";
+    Place judged = isNoncurrent ? object.of(new VersionId(at)) : object;
+
+    rule("less=100&" + action, isNoncurrent ? 2 : 1);
+    apply();
+    assertThat(live(judged)).isEqualTo(ALL);
+
+    rule(action, isNoncurrent ? 2 : 1);
+    apply();
+    assertThat(live(judged)).hasSizeLessThan(2);
   }
 
   private int toVersion(String method, VersionId version) {

@@ -50,16 +50,16 @@ public final class ListingRows {
       return choice(record, name);
     }
     boolean deleted = !state.isShown();
-    HeaderMap data = state.data().headers();
+    long size = deleted ? 0 : size(state.data().headers(), LossRecords.size(state.data()));
     return new ListingRow(
         name,
         state.data().timestamp(),
         state.contentType().timestamp(),
         state.metadata().timestamp(),
         deleted,
-        deleted ? 0 : size(data, LossRecords.size(state.data())),
+        size,
         deleted ? etagOfDeleted(state) : etag(state.data(), record.key().moment()),
-        deleted ? "" : contentType(state),
+        deleted ? "" : withSize(contentType(state), state, size),
         record.key().policy(),
         new ListedVersion(record.key().moment(), Timestamp.ZERO, state.data().isMarker()));
   }
@@ -149,6 +149,14 @@ public final class ListingRows {
     String shown = overridden(state.data().headers(), "Content-Type", own);
     int size = shown.lastIndexOf(SIZE_PARAMETER);
     return posted ? own + (size < 0 ? "" : shown.substring(size)) : shown;
+  }
+
+  /// Tells dynamic large objects from empty ones, so that listings need not look the latter up.
+  private static String withSize(String type, ObjectState state, long size) {
+    boolean isDynamic = state.metadata().headers().get(Attributes.DLO_MANIFEST) != null;
+    return (isDynamic || size == 0) && !type.contains(SIZE_PARAMETER)
+        ? type + SIZE_PARAMETER + (isDynamic ? ListingRow.DYNAMIC_SIZE : "0")
+        : type;
   }
 
   /// Header values are bytes; listings have text.

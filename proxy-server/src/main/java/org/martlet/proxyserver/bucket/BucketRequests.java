@@ -16,6 +16,8 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lifecycle.BucketLifecycle;
 import org.martlet.proxyserver.swift.SwiftCaller;
+import org.martlet.storageservice.ListedContent;
+import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Effect;
@@ -48,6 +50,7 @@ public final class BucketRequests {
           .lenient();
 
   private final Containers containers;
+  private final ListedContent content;
   private final ObjectTags tags;
   private final Uploads uploads;
   private final List<String> receivers;
@@ -60,9 +63,10 @@ public final class BucketRequests {
 
   /// @param receivers the names of the event receivers
   public BucketRequests(
-      Containers containers, ObjectTags tags, Uploads uploads, Set<String> receivers) {
+      Containers containers, ObjectLayers layers, Uploads uploads, Set<String> receivers) {
     this.containers = containers;
-    this.tags = tags;
+    this.content = new ListedContent(layers.objects(), containers);
+    this.tags = layers.tags();
     this.uploads = uploads;
     this.receivers = receivers.stream().sorted().map(EventReceiver::arn).toList();
   }
@@ -90,7 +94,7 @@ public final class BucketRequests {
     try {
       Rules rules = BucketLifecycle.rules(call.request().headers(), call.content());
       return new LifecyclePreview(
-              containers, tags, uploads, new SwiftCaller(call.request()), bucket, rules)
+              containers, content, tags, uploads, new SwiftCaller(call.request()), bucket, rules)
           .run();
     } catch (S3Exception refusal) {
       throw new ApiException(refusal.code().status(), refusal.text());

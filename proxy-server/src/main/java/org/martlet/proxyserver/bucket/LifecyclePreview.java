@@ -10,6 +10,7 @@ import org.martlet.common.lifecycle.Rules;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.S3Row;
 import org.martlet.common.protocol.Versioning;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
@@ -28,6 +29,7 @@ final class LifecyclePreview {
   private static final int MAX_TAG_READS = 200;
 
   private final Containers containers;
+  private final ListedContent content;
   private final ObjectTags tags;
   private final Uploads uploads;
   private final Caller caller;
@@ -39,12 +41,14 @@ final class LifecyclePreview {
 
   LifecyclePreview(
       Containers containers,
+      ListedContent content,
       ObjectTags tags,
       Uploads uploads,
       Caller caller,
       ObjectPath bucket,
       Rules rules) {
     this.containers = containers;
+    this.content = content;
     this.tags = tags;
     this.uploads = uploads;
     this.caller = caller;
@@ -101,7 +105,7 @@ final class LifecyclePreview {
     WholeListing listing = new WholeListing(containers, bucket, prefix, hasVersions);
     List<S3Row> page = listing.after(caller, WholeListing.Position.START, PAGE).all();
     while (!page.isEmpty()) {
-      for (S3Row row : page) {
+      for (S3Row row : content.resolve(caller, bucket, page)) {
         if (rows == MAX_ROWS || tagReads == MAX_TAG_READS) {
           return false;
         }

@@ -43,7 +43,7 @@ final class PlannedMoves {
         .filter(
             move ->
                 !(move.transition() instanceof Transition.Noncurrent old) || newer >= old.newer())
-        .filter(move -> move.takes(row.name(), row.bytes(), tags, row.shownClass()))
+        .filter(move -> move.takes(row.name(), row.sizeForRules(), tags, row.shownClass()))
         .min(Comparator.comparingLong(day))
         .filter(move -> end.isEmpty() || day.applyAsLong(move) < end.get().day())
         .map(move -> new Target(move.storageClass(), day.applyAsLong(move) == today))

@@ -65,7 +65,7 @@ final class Removals {
     if (!isCurrent(row)) {
       addNoncurrent(row, tags);
     } else if (!row.isDeletion()) {
-      Optional<Rules.End> end = rules.end(row.name(), row.bytes(), tags, written(row));
+      Optional<Rules.End> end = rules.end(row.name(), row.sizeForRules(), tags, written(row));
       count(Kind.OBJECT, row.name(), row.bytes(), end);
       moves.add(row, tags, Days.of(written(row)), 0, end.filter(any -> row.version().isEmpty()));
     }
@@ -111,7 +111,7 @@ final class Removals {
 
   private Optional<Rules.End> earliest(S3Row row, long since, Function<Rule, OptionalInt> age) {
     return rules.all().stream()
-        .filter(rule -> rule.enabled() && rule.filter().takes(row.name(), row.bytes()))
+        .filter(rule -> rule.enabled() && rule.filter().takes(row.name(), row.sizeForRules()))
         .flatMap(
             rule ->
                 age.apply(rule).stream()

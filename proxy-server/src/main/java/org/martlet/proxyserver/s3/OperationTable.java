@@ -25,6 +25,7 @@ import org.martlet.proxyserver.s3.replication.PeerRequests;
 import org.martlet.proxyserver.s3.settings.Settings;
 import org.martlet.proxyserver.s3.version.VersioningSetting;
 import org.martlet.remote.ReplicationKey;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.ObjectLayers;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.DeletionWaves;
@@ -88,7 +89,13 @@ final class OperationTable {
             services.requests(),
             SlowAnswers.Pace.usual());
     this.listings =
-        new Listings(services.accounts(), containers, secret, limits.rows(), layers.heap());
+        new Listings(
+            services.accounts(),
+            containers,
+            new ListedContent(layers.objects(), containers),
+            secret,
+            limits.rows(),
+            layers.heap());
     this.missingKeys = new MissingKeys(containers);
     this.reads =
         new ObjectReads(

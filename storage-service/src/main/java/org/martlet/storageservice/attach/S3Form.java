@@ -49,7 +49,8 @@ record S3Form() implements RowForm {
             isLatest,
             version.deleteMarker(),
             "",
-            version.id().orElse("")));
+            version.id().orElse(""),
+            false));
   }
 
   @Override

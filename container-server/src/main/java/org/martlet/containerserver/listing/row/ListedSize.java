@@ -21,6 +21,12 @@ public record ListedSize(long bytes, String contentType) {
     return new ListedSize(number(value, row.size()), type.substring(0, semicolon));
   }
 
+  /// Whether a row is that of a dynamic large object, or is too old to tell it from an empty one.
+  public static boolean mayBeDynamic(ListingRow row) {
+    return row.contentType().endsWith(PARAMETER + ListingRow.DYNAMIC_SIZE)
+        || (row.size() == 0 && !row.contentType().contains(PARAMETER));
+  }
+
   public static long number(String text, long otherwise) {
     boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
     return digits && text.length() <= 18 ? Long.parseLong(text) : otherwise;

@@ -42,7 +42,7 @@ public final class LifecycleHeaders {
   private static long size(ObjectHead head) {
     return head.attributes().contains(Attributes.SLO_SIZE)
         ? ContainerInfo.number(head.attributes(), Attributes.SLO_SIZE)
-        : head.size().orElse(0);
+        : head.sizeForRules(head.size().orElse(0));
   }
 
   /// For an object that was written.

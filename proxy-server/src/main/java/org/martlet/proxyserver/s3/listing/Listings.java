@@ -8,6 +8,7 @@ import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
@@ -30,6 +31,7 @@ public final class Listings {
 
   private final Accounts accounts;
   private final Containers containers;
+  private final ListedContent content;
   private final PageTokens tokens;
   private final int limit;
   private final SharedMemory memory;
@@ -40,12 +42,14 @@ public final class Listings {
   public Listings(
       Accounts accounts,
       Containers containers,
+      ListedContent content,
       ClusterSecret secret,
       int limit,
       SharedMemory heap) {
     this.memory = heap.pool(MEMORY);
     this.accounts = accounts;
     this.containers = containers;
+    this.content = content;
     this.tokens = new PageTokens(secret);
     this.limit = limit;
   }
@@ -78,7 +82,7 @@ public final class Listings {
       throws InterruptedException {
     BucketList list = new BucketList(query, tokens, ObjectPath.account(account));
     Response response =
-        answer(Payer.of(caller, account), reader -> list.write(reader, rows, owner));
+        answer(caller, ObjectPath.account(account), reader -> list.write(reader, rows, owner));
     // By this, another cluster knows what kind of remote it has.
     response.headers().set("Server", "Martlet");
     return response;
@@ -89,7 +93,7 @@ public final class Listings {
       throws InterruptedException {
     ObjectList list = new ObjectList(query, tokens, bucket);
     PageReader.Source rows = (part, version) -> containers.objectRows(caller, bucket, part);
-    return answer(Payer.of(caller, bucket.account()), reader -> list.write(reader, rows, owner));
+    return answer(caller, bucket, reader -> list.write(reader, rows, owner));
   }
 
   /// ListObjectVersions: `GET /bucket?versions`.
@@ -99,7 +103,7 @@ public final class Listings {
     VersionList list = new VersionList(query, bucket, ids);
     PageReader.Source rows =
         (part, version) -> containers.versionRows(caller, bucket, part, version);
-    return answer(Payer.of(caller, bucket.account()), reader -> list.write(reader, rows, owner));
+    return answer(caller, bucket, reader -> list.write(reader, rows, owner));
   }
 
   /// Turns rows into a document.
@@ -107,16 +111,21 @@ public final class Listings {
     Document write(PageReader reader) throws InterruptedException;
   }
 
-  private Response answer(Payer payer, Writing writing) throws InterruptedException {
-    byte[] content;
+  private Response answer(Caller caller, ObjectPath listed, Writing writing)
+      throws InterruptedException {
+    Payer payer = Payer.of(caller, listed.account());
+    PageReader.Resolver resolver = rows -> content.resolve(caller, listed, rows);
+    byte[] document;
     try (SharedMemory.Part making = memory.part(payer)) {
-      content = writing.write(new PageReader(limit, making)).bytes();
+      document = writing.write(new PageReader(limit, making, resolver)).bytes();
     }
     SharedMemory.Part sending = memory.part(payer);
-    if (!sending.take(content.length)) {
+    if (!sending.take(document.length)) {
       throw new S3Exception(ErrorCode.SLOW_DOWN, "Too many listings are being sent. Try again.");
     }
     return new Response(
-        200, Headers.of("Content-Type", "application/xml"), Bodies.sliced(content, sending::close));
+        200,
+        Headers.of("Content-Type", "application/xml"),
+        Bodies.sliced(document, sending::close));
   }
 }

@@ -26,12 +26,19 @@ final class PageReader {
 
   private final int limit;
   private final SharedMemory.Part memory;
+  private final Resolver resolver;
   private long owed;
 
   /// @param limit the most rows that servers list at once
-  PageReader(int limit, SharedMemory.Part memory) {
+  PageReader(int limit, SharedMemory.Part memory, Resolver resolver) {
+    this.resolver = resolver;
     this.limit = limit;
     this.memory = memory;
+  }
+
+  /// Completes the rows of a page.
+  interface Resolver {
+    List<S3Row> resolve(List<S3Row> rows) throws InterruptedException;
   }
 
   /// Asks for rows.
@@ -65,8 +72,8 @@ final class PageReader {
       return Page.EMPTY;
     }
     return rows.size() > max
-        ? new Page(rows.subList(0, max), Optional.of(rows.get(max)))
-        : new Page(rows, Optional.empty());
+        ? new Page(resolver.resolve(rows.subList(0, max)), Optional.of(rows.get(max)))
+        : new Page(resolver.resolve(rows), Optional.empty());
   }
 
   private void add(Listing listing, List<S3Row> rows) {

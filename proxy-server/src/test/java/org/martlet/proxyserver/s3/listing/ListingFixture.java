@@ -14,6 +14,7 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.AnyCaller;
 import org.martlet.storageservice.FixedInfo;
+import org.martlet.storageservice.ListedContent;
 import org.martlet.storageservice.container.AccountLimits;
 import org.martlet.storageservice.container.Accounts;
 import org.martlet.storageservice.container.Containers;
@@ -37,7 +38,14 @@ final class ListingFixture {
     Accounts accounts = new Accounts(servers, cache, clock, policies, false);
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     ClusterSecret secret = new ClusterSecret("secret".getBytes(StandardCharsets.US_ASCII));
-    this.listings = new Listings(accounts, containers, secret, limit, new SharedMemory(1 << 30));
+    this.listings =
+        new Listings(
+            accounts,
+            containers,
+            new ListedContent(null, containers),
+            secret,
+            limit,
+            new SharedMemory(1 << 30));
   }
 
   /// The next answer about the bucket.
