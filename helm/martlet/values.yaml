@@ -6,8 +6,9 @@ existingSecret: ""
 
 # The number of pods: 1, or 3 and more. Raise it to grow; the data moves by itself.
 replicas: 1
-# Set it to lower the number, after "martlet cluster remove" and "martlet cluster apply" have emptied the last pods.
-podsAreRemoved: false
+# To lower replicas, set this to the same number, after "martlet cluster remove" and "martlet cluster apply" have emptied
+# the last pods. Set it back to 0 before you raise replicas again.
+podsAreRemoved: 0
 # Martlet takes each pod for a machine. Pods that share a node fail together, and so do their replicas.
 onePodPerNode: true
 # What fails together, such as an availability zone. By default, each pod is a zone. Set one of the two.

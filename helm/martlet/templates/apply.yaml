@@ -22,6 +22,8 @@ metadata:
   name: {{ $name }}-declared
   labels: {{- include "martlet.labels" . | nindent 4 }}
 data:
+  # The first pod reads it when it starts.
+  replicas: {{ int .Values.replicas | quote }}
   declared.json: |
     {{- dict "user" $users "key" $keys "bucket" .Values.buckets "account" .Values.accounts | toPrettyJson | nindent 4 }}
 ---

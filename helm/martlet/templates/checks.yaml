@@ -29,10 +29,16 @@
 {{- end }}
 {{- end }}
 
+{{- /* A confirmation must not outlast growth, or it would cover the new pods. A boolean confirms nothing. */}}
+{{- $confirmed := kindIs "bool" .Values.podsAreRemoved | ternary 0 (int .Values.podsAreRemoved) }}
+{{- if and $confirmed (ne $confirmed (int .Values.replicas)) }}
+{{- fail (printf "podsAreRemoved confirms %d pods, but replicas is %v: set podsAreRemoved=0, unless you have emptied further pods; see docs/run/kubernetes.md" $confirmed .Values.replicas) }}
+{{- end }}
+
 {{- /* Claims outlive an uninstallation, so this also stops a new installation with too few pods. */}}
 {{- $next := printf "%s-%d" (include "martlet.name" .) (int .Values.replicas) }}
-{{- if and (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "home-%s" $next)) (not .Values.podsAreRemoved) }}
-{{- fail (printf "replicas is %v, but the claims of %s exist and may have data: raise replicas, or empty the last pods with martlet cluster remove and apply, and set podsAreRemoved; see docs/run/kubernetes.md" .Values.replicas $next) }}
+{{- if and (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "home-%s" $next)) (ne $confirmed (int .Values.replicas)) }}
+{{- fail (printf "replicas is %v, but the claims of %s exist and may have data: raise replicas, or empty the last pods with martlet cluster remove and apply, and set podsAreRemoved=%v; see docs/run/kubernetes.md" .Values.replicas $next .Values.replicas) }}
 {{- end }}
 
 {{- /* The pods of an older chart stop without asking. */}}

@@ -62,7 +62,13 @@ spec:
               {{- end }}
               if [ "$POD" = {{ $name }}-0 ]; then
                 export MARTLET_ACCESS_KEY_FILE=/secret/AWS_ACCESS_KEY_ID MARTLET_SECRET_KEY_FILE=/secret/AWS_SECRET_ACCESS_KEY
-                exec martlet cluster init --or-join {{ $name }}-1.{{ $domain }},{{ $name }}-2.{{ $domain }} {{ if .Values.acceptPlain }}--accept-plain {{ end }}"$@"
+                # A lone pod has nobody to wait for, unless the StatefulSet was scaled without Helm.
+                if [ "$REPLICAS" -gt 1 ] || getent hosts {{ $name }}-1.{{ $domain }} >/dev/null; then
+                  for ((pod = 1; pod < REPLICAS || pod < 3; pod++)); do
+                    set -- "$@" "--or-join={{ $name }}-$pod.{{ $domain }}"
+                  done
+                fi
+                exec martlet cluster init {{ if .Values.acceptPlain }}--accept-plain {{ end }}"$@"
               fi
               exec martlet cluster join {{ $name }}-0.{{ $domain }},{{ $name }}-1.{{ $domain }},{{ $name }}-2.{{ $domain }} "$@"
             - start
@@ -80,6 +86,7 @@ spec:
             {{- end }}
           env:
             - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: REPLICAS, valueFrom: {configMapKeyRef: {name: {{ $name }}-declared, key: replicas}}}
             {{- range $kind, $from := $places }}
             {{- with $from.label }}
             - {name: {{ upper $kind }}, valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}}

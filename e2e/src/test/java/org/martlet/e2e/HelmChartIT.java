@@ -53,6 +53,12 @@ class HelmChartIT {
   }
 
   @Test
+  void theFirstPodLearnsHowManyOthersMustBeNew() {
+    assertThat(succeeds(helm("template", "replicas=5,podsAreRemoved=false")))
+        .contains("replicas: \"5\"", "{name: REPLICAS,", "--or-join=");
+  }
+
+  @Test
   void onlyASizeGivesPodsAFastDrive() {
     assertThat(succeeds(helm("template", "fast=null"))).doesNotContain("/mnt/fast");
     assertThat(succeeds(helm("template", "fast.size=5Gi,fast.storageClass=nvme")))
@@ -161,6 +167,8 @@ class HelmChartIT {
       value = {
         "existingSecret=                 | existingSecret is missing",
         "replicas=2                      | choose 1, or 3 and more",
+        "replicas=4,podsAreRemoved=3     | podsAreRemoved confirms 3 pods",
+        "replicas=3,podsAreRemoved=4     | podsAreRemoved confirms 4 pods",
         "replica=3                       | replica",
         "replicas=3,zones.ofPods={a,b}   | 2 names for 3 pods",
         "zones.ofPods={a},zones.label=z  | choose one",

@@ -45,6 +45,11 @@ public final class JoinSecret implements Credential {
     return mac("join voucher", authority);
   }
 
+  /// The answer of a machine that knows the secret, and belongs to no cluster yet.
+  public byte[] proofOfBeingNew(byte[] challenge) {
+    return secret.sign("new machine", challenge);
+  }
+
   public boolean accepts(String authorization, X509Certificate authority) {
     return same(authorization(authority), authorization);
   }

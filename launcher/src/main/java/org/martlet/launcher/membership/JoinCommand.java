@@ -5,8 +5,10 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.martlet.cli.terminal.TerminalSecrets;
 import org.martlet.cli.user.GivenFile;
@@ -105,7 +107,7 @@ public final class JoinCommand extends MemberCommand {
   private static void enter(
       NewMember member, Joining joining, List<Endpoint> members, Credential credential)
       throws IOException {
-    List<String> told = List.of();
+    Set<String> told = new HashSet<>();
     while (true) {
       List<String> reasons = joining.enter(members, credential);
       if (reasons.isEmpty()) {
@@ -114,11 +116,13 @@ public final class JoinCommand extends MemberCommand {
       if (!member.options().serve()) {
         throw Joining.cannotJoin(reasons);
       }
-      if (!reasons.equals(told)) {
-        reasons.forEach(reason -> member.say("Waiting for " + reason));
-        told = reasons;
+      reasons.stream().filter(told::add).forEach(reason -> member.say("Waiting for " + reason));
+      if (credential instanceof JoinSecret secret
+          && member.disks().stream().noneMatch(KeptDisks::holdsData)) {
+        new NewMachineProbe(secret).answerFor(PAUSE, member.listeningAddress());
+      } else {
+        Pause.of(PAUSE);
       }
-      Pause.of(PAUSE);
     }
   }
 

@@ -53,6 +53,14 @@ record NewMember(
     return options.network().applyTo(known);
   }
 
+  /// Where a machine that has no home yet listens for other machines.
+  Endpoint listeningAddress() {
+    Network network = network(Network.ALONE);
+    return new Endpoint(
+        options.network().address().isPresent() ? network.storageHost() : network.listen(),
+        network.ports().storage());
+  }
+
   /// Checks the addresses and ports of a machine that has no home yet.
   void check(Network network) {
     Addresses.checkOwn(network, options.serve());
