@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.Disk;
+import org.martlet.common.disk.DiskFile;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.objectserver.salvage.SalvagedVersion;
@@ -27,6 +29,9 @@ final class Destination implements AutoCloseable {
 
   private final Path root;
 
+  /// The directory, or the nearest one above it that was there before.
+  private final Path existing;
+
   /// @throws UserMistake if it has files, or lies in one of the disks
   Destination(Path root, List<Path> disks) throws IOException {
     this.root = root;
@@ -34,6 +39,7 @@ final class Destination implements AutoCloseable {
     while (!Files.exists(existing)) {
       existing = Objects.requireNonNull(existing.getParent());
     }
+    this.existing = existing;
     for (Path disk : disks) {
       if (existing.toRealPath().startsWith(disk.toRealPath())) {
         throw new UserMistake(root + " lies in " + disk + ": name a directory on a sound disk");
@@ -56,7 +62,7 @@ final class Destination implements AutoCloseable {
 
   private void mustBeEmpty() throws IOException {
     try (Stream<Path> files = Files.list(root)) {
-      if (!files.allMatch(file -> DeviceIdentity.isOfVolume(String.valueOf(file.getFileName())))) {
+      if (!files.allMatch(Destination::isOfVolume)) {
         throw new UserMistake(root + " is not empty: name a new directory");
       }
     }
@@ -112,6 +118,33 @@ final class Destination implements AutoCloseable {
   private static void move(Path file, Path to) throws IOException {
     MoreFiles.createParentDirectories(to);
     Files.move(file, to);
+  }
+
+  /// Returns when all files, and the names that lead to them, are on stable storage. One pass at
+  /// the end lets the system write most of them in the background.
+  void sync(Disk disk) throws IOException {
+    try (Stream<Path> files = Files.list(root)) {
+      for (Path top : files.filter(file -> !isOfVolume(file)).toList()) {
+        for (Path path : MoreFiles.fileTraverser().depthFirstPostOrder(top)) {
+          if (Files.isDirectory(path)) {
+            disk.syncDirectory(path);
+          } else {
+            try (DiskFile file = disk.openForWrite(path)) {
+              file.force(true);
+            }
+          }
+        }
+      }
+    }
+    for (Path above = root.toAbsolutePath();
+        above != null && above.startsWith(existing);
+        above = above.getParent()) {
+      disk.syncDirectory(above);
+    }
+  }
+
+  private static boolean isOfVolume(Path file) {
+    return DeviceIdentity.isOfVolume(String.valueOf(file.getFileName()));
   }
 
   @Override

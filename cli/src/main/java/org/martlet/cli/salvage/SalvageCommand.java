@@ -105,15 +105,19 @@ public final class SalvageCommand implements Callable<Integer> {
 
   private Report.Totals salvage(List<SalvagedDevice> devices) throws IOException {
     PrintWriter err = spec.commandLine().getErr();
-    try (Destination destination = new Destination(to, disks);
+    Destination destination = new Destination(to, disks);
+    Report.Totals totals;
+    try (destination;
         KeyValueEngine engine = new KeyValueEngine(MEMORY);
         Catalog catalog = new Catalog(engine, destination.scratch().resolve("catalog"))) {
       PlainVersion.Keys opened = keys.open(catalog, disks, destination.scratch(), err);
       try (Report report = new Report(destination.report(), err)) {
         new Salvage(catalog, opened, destination, report).run(devices);
-        return report.totals();
+        totals = report.totals();
       }
     }
+    destination.sync(disk);
+    return totals;
   }
 
   private String inWords(Report.Totals totals) {

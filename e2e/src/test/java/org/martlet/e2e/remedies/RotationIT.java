@@ -288,7 +288,7 @@ class RotationIT extends RemedyCase {
 
     machines.forEach(MountedMachine::stop);
     assertThat(first().attempt(new BackupCommand(), file.toString()).output())
-        .contains("may LACK scope keys");
+        .contains("may lack scope keys");
     assertThat(file).hasContent(saved);
     machines.forEach(MountedMachine::start);
   }

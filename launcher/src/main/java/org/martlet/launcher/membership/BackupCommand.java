@@ -9,7 +9,9 @@ import org.martlet.cli.options.HomeOption;
 import org.martlet.common.runtime.Failures;
 import org.martlet.control.admission.Backup;
 import org.martlet.control.admission.JoinResponse;
+import org.martlet.control.layout.LayoutFile;
 import org.martlet.control.log.Logging;
+import org.martlet.control.machine.Disks;
 import org.martlet.control.machine.Home;
 import org.martlet.control.operator.Sheet;
 import org.martlet.control.operator.UserMistake;
@@ -39,7 +41,6 @@ public final class BackupCommand implements Callable<Integer> {
     Logging.quiet();
     Home home = homes.existing();
     PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
     try {
       // This machine's files do not tell whether there are any: settings and variables count, too.
       ScopeKeyBackup keys = ScopeKeyBackup.of(home.clusterFile());
@@ -51,7 +52,7 @@ public final class BackupCommand implements Callable<Integer> {
           Make a new one after martlet cluster init, and when a secret or a master key changes."""
               .formatted(file));
       if (saved.encryption().keys().reveal().isEmpty()
-          && !saved.encryption().settings().reveal().isEmpty()) {
+          && !(saved.encryption().settings().reveal().isEmpty() && keys.documents().isEmpty())) {
         out.println(
             "It has NO master key, since there is no %s: save your key file or key manager, too."
                 .formatted(home.keyFile()));
@@ -62,16 +63,24 @@ public final class BackupCommand implements Callable<Integer> {
                 .formatted(keys.documents().size()));
       }
       out.flush();
-      keys.lack()
-          .ifPresent(
-              why ->
-                  err.println(
-                      "It may LACK scope keys of encrypted objects (%s): repeat this when the cluster is healthy."
-                          .formatted(Sheet.shown(why))));
-      err.flush();
+      if (keys.lack().isPresent() && mayHaveScopeKeys(home)) {
+        throw new UserMistake(
+            "the backup may lack scope keys of encrypted objects (%s): keep the earlier backups, and repeat this when the cluster is healthy"
+                .formatted(Sheet.shown(keys.lack().get())));
+      }
       return 0;
     } catch (IOException e) {
       throw new UserMistake("there is no backup: " + Failures.inWords(e), e);
     }
+  }
+
+  /// A lone machine whose server has never run has none.
+  private static boolean mayHaveScopeKeys(Home home) throws IOException {
+    for (var disk : home.machine().disks()) {
+      if (!Disks.isDevice(disk.path()) || KeptDisks.holdsData(disk.path())) {
+        return true;
+      }
+    }
+    return new LayoutFile(home.rings()).read().map(all -> all.members().size() > 1).orElse(true);
   }
 }

@@ -105,6 +105,19 @@ class MembershipIT {
   }
 
   @Test
+  void aBackupFailsIfNoServerTellsTheScopeKeysThatDisksMayHave() throws IOException {
+    init();
+    Path file = work.resolve("backup");
+    assertThat(run(new BackupCommand(), file.toString())).doesNotContain("mistake");
+
+    Files.createDirectory(work.resolve("d1/volumes"));
+    Files.delete(file);
+    assertThat(run(new BackupCommand(), file.toString()))
+        .contains("mistake: the backup may lack scope keys");
+    assertThat(file).isNotEmptyFile();
+  }
+
+  @Test
   void initKeepsTheDisksAndTheClientsOfALoneServer() throws Exception {
     Machine lone = serve();
     Ring before = RingFile.read(home.ring(RingKind.OBJECT));

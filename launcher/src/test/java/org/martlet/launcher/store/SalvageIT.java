@@ -298,6 +298,31 @@ class SalvageIT {
   }
 
   @Test
+  void successIsReportedOnlyWhenAllIsSynced() throws IOException {
+    open("");
+    put("/files/small", "small");
+    site.stop();
+    Map<String, DiskOperation> syncs =
+        Map.of(
+            "/files/small", DiskOperation.FORCE,
+            "/report.jsonl", DiskOperation.FORCE,
+            "/AUTH_main/files", DiskOperation.SYNC_DIRECTORY,
+            "/salvaged", DiskOperation.SYNC_DIRECTORY);
+    for (var sync : syncs.entrySet()) {
+      FaultyDisk failing = new FaultyDisk(new RealDisk());
+      failing.inject(
+          sync.getValue(),
+          path -> path.toString().endsWith(sync.getKey()),
+          FaultyDisk.Fault.IO_ERROR);
+
+      Salvaged salvaged = Salvaged.from(world, failing, site.disks());
+
+      assertThat(salvaged.code()).as(sync.getKey()).isNotZero();
+      assertThat(salvaged.output()).contains(sync.getKey()).doesNotContain("Files written");
+    }
+  }
+
+  @Test
   void mistakesAreRefusedBeforeAnythingIsWritten() throws IOException {
     open("");
     Path disk = site.disks().getFirst();
