@@ -76,6 +76,8 @@ ENV MARTLET_PROXY_SERVER__LISTEN__BIND_IP=0.0.0.0 \
     MARTLET_OBJECT_SERVER__SERVER__HOST=0.0.0.0 \
     MARTLET_CONTAINER_SERVER__SERVER__HOST=0.0.0.0
 
+# As with MinIO's image, Compose keeps this volume when it recreates a container whose file names none.
+VOLUME /data
 USER martlet
 # 8080: the API for clients. 8090: the console. 6200, 6201, 6202: objects, containers and accounts, only for other servers.
 EXPOSE 8080 8090 6200 6201 6202

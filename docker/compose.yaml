@@ -10,7 +10,8 @@ x-server: &server
   # The service "init" builds this image. Never pull it: a registry may have another one of that name.
   pull_policy: never
   read_only: true
-  tmpfs: [/tmp]
+  # These servers do not use /data. Without a mount there, each would leave an empty volume behind.
+  tmpfs: [/tmp, /data]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   restart: unless-stopped

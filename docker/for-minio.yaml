@@ -20,7 +20,6 @@ services:
     environment:
       MINIO_ROOT_USER: app
       MINIO_ROOT_PASSWORD: ${MARTLET_KEY:?}
-    volumes: [/data]
     healthcheck:
       test: [CMD, mc, ready, local]
       interval: 1s

@@ -110,7 +110,7 @@ final class ServeBanner {
     if (Disks.whyMissing(machine, disk).isPresent()) {
       return disk.path() + " (MISSING)";
     }
-    return disk.path() + (isPassing(disk.path()) ? " (NOT KEPT: mount a volume there)" : "");
+    return disk.path() + volumeNote(disk.path());
   }
 
   /// A line for each fast drive.
@@ -121,20 +121,35 @@ final class ServeBanner {
       lines.append("\n  fast        ").append(drive);
       if (!Files.isDirectory(machine.fastDirectories().get(i))) {
         lines.append(" (MISSING: see martlet disk fast)");
-      } else if (isPassing(drive)) {
-        lines.append(" (NOT KEPT: mount a volume there)");
+      } else {
+        lines.append(volumeNote(drive));
       }
     }
     return lines.toString();
   }
 
-  /// Whether a directory is in memory, or ends with its container.
-  private static boolean isPassing(Path directory) {
+  /// Warns if a directory is in memory, or if the next container may not find it.
+  private static String volumeNote(Path directory) {
     try {
-      return Set.of("overlay", "tmpfs").contains(Files.getFileStore(directory).type());
+      if (Set.of("overlay", "tmpfs").contains(Files.getFileStore(directory).type())) {
+        return " (NOT KEPT: mount a volume there)";
+      }
+      return isInAnonymousVolume(directory, Files.readAllLines(Path.of("/proc/self/mountinfo")))
+          ? " (ANONYMOUS VOLUME: docker compose down or docker rm detaches it; mount a named one)"
+          : "";
     } catch (IOException e) {
-      return false;
+      return "";
     }
+  }
+
+  /// Docker and Podman name the volume that an image declares by 64 hexadecimal digits.
+  static boolean isInAnonymousVolume(Path directory, List<String> mountInfo) {
+    return mountInfo.stream()
+        .map(line -> line.split(" "))
+        .filter(mount -> directory.startsWith(mount[4]))
+        .reduce((earlier, later) -> later[4].length() < earlier[4].length() ? earlier : later)
+        .filter(mount -> mount[3].matches(".*/[0-9a-f]{64}/_data"))
+        .isPresent();
   }
 
   private static String replicas(Home home, Ring ring) throws IOException {
