@@ -120,10 +120,11 @@ class EncryptedLargeObjectsIT {
       uploadAndCheck(mode, first, "the last");
       for (Mode target : List.of(Mode.NONE, Mode.S3, Mode.KMS, Mode.OTHER_C)) {
         EncryptedUpload copy = upload("copy", target);
+        Mode ofCopy = target == Mode.NONE && mode != Mode.NONE ? Mode.S3 : target;
         String range = "bytes=" + from + "-" + (LEAST_PART + 2);
-        assertThat(Mode.of(copy.copy(mode.name(), mode, range))).isEqualTo(target);
+        assertThat(Mode.of(copy.copy(mode.name(), mode, range))).isEqualTo(ofCopy);
         copy.complete();
-        assertThat(read("copy", target)).isEqualTo(first.substring(from) + "the");
+        assertThat(read("copy", ofCopy)).isEqualTo(first.substring(from) + "the");
       }
     }
   }

@@ -97,8 +97,9 @@ class EncryptedObjectsIT {
   void everyModeIsCopiedToEveryOtherAndOntoItself(Mode from) throws Exception {
     for (Mode to : Mode.values()) {
       String copy = "/plain/" + from + "-" + to;
-      shows(to, s3("PUT", copy, "", to.headers, from.asSource("/plain/" + from)));
-      has(to, copy);
+      Mode ofCopy = to == Mode.NONE && from != Mode.NONE ? Mode.S3 : to;
+      shows(ofCopy, s3("PUT", copy, "", to.headers, from.asSource("/plain/" + from)));
+      has(ofCopy, copy);
       HttpResponse<String> back = s3("PUT", copy, "", from.headers, to.asSource(copy));
       boolean namesNoChange = from == Mode.NONE && to != Mode.C;
       expect(namesNoChange ? 400 : 200, "", back);

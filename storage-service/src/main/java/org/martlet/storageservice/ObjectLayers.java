@@ -152,8 +152,8 @@ public record ObjectLayers(
     StaticLargeObjects joined =
         new StaticLargeObjects(
             dynamic, heap, holds::during, path -> access.sourceOf(access.containerOf(path)));
-    Objects uppermost =
-        new FieldCheckedObjects(new ReferringObjects(new MarkedEtags(joined, access), access));
+    Objects marked = new MarkedEtags(new EncryptedSegmentSearch(joined, cluster), access);
+    Objects uppermost = new FieldCheckedObjects(new ReferringObjects(marked, access));
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 
     ObjectVersions versions =

@@ -87,9 +87,9 @@ public final class OpenUpload {
     return encryption;
   }
 
-  /// @param unlocked its own encryption, with the customer's key
-  public OpenUpload with(Encryption unlocked) {
-    return new OpenUpload(path, token, parts, attributes, unlocked);
+  /// @param other its own encryption with the customer's key, or SSE-S3 if it has none
+  public OpenUpload with(Encryption other) {
+    return new OpenUpload(path, token, parts, attributes, other);
   }
 
   /// @param end the [Attributes#DELETE_AT] of the object

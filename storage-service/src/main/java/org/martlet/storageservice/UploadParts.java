@@ -71,7 +71,7 @@ final class UploadParts {
   /// The record of a part.
   ///
   /// @param name the name of the object with its bytes
-  record Recorded(UploadedPart part, UploadToken attempt, String name) {}
+  record Recorded(UploadedPart part, UploadToken attempt, String name, boolean isEncrypted) {}
 
   private static String digits(int number) {
     return String.format(Locale.ROOT, "%05d", number);
@@ -214,7 +214,9 @@ final class UploadParts {
             HttpDate.parse(stored.getOr("Last-Modified", "")).orElse(0),
             facts);
     return UploadToken.parse(stored.getOr(Attributes.UPLOAD + "Try", ""))
-        .map(attempt -> new Recorded(part, attempt, bytes(upload, number, attempt)));
+        .map(
+            attempt ->
+                new Recorded(part, attempt, bytes(upload, number, attempt), found.isEncrypted()));
   }
 
   /// Reads the records of parts, several at once, up to the first part that is missing or not

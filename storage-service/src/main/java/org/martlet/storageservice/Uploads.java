@@ -36,6 +36,7 @@ import org.martlet.storageservice.container.EndedUploadFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FollowUp;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.large.ContentStorage;
 import org.martlet.storageservice.large.LargeObjects;
 import org.martlet.storageservice.large.Manifest;
 import org.martlet.storageservice.large.ManifestEntry;
@@ -205,7 +206,9 @@ public final class Uploads {
   /// The result of completing an upload.
   public sealed interface Completion {
     /// @param etag `<md5>-<parts>`
-    record Done(String etag, long size, Stored stored) implements Completion {}
+    /// @param encryption that of the manifest, if all parts are encrypted, too
+    record Done(String etag, long size, Stored stored, Encryption encryption)
+        implements Completion {}
 
     /// An earlier request has made the object from these parts.
     record Earlier() implements Completion {}
@@ -266,7 +269,7 @@ public final class Uploads {
     }
     Headers attributes = ofWhole(upload, found.values(), size, deadline);
     summary.apply(listed).forEach(attributes::set);
-    NewObject object = upload.newObject(attributes, Optional.empty()).onlyIf(bound);
+    NewObject object = manifestOf(upload, found.values(), attributes).onlyIf(bound);
     Completion completion = write(caller, upload, new Manifest(entries, size, etag), object);
     forget(inner, upload);
     return completion;
@@ -279,6 +282,19 @@ public final class Uploads {
         upload.token().text(),
         LedgerMark.in(upload.attributes()),
         () -> read(inner, upload.path(), upload.token(), RECORD.withoutKeys()).isPresent());
+  }
+
+  /// Copied parts can be encrypted although their upload is not. The manifest then is, too.
+  private static NewObject manifestOf(
+      OpenUpload upload, Collection<UploadParts.Recorded> found, Headers attributes) {
+    long encrypted = found.stream().filter(UploadParts.Recorded::isEncrypted).count();
+    if (encrypted == 0 || !(upload.encryption() instanceof Encryption.None)) {
+      return upload.newObject(attributes, Optional.empty());
+    }
+    if (encrypted < found.size()) {
+      attributes.set(Attributes.SLO_ENCRYPTION, ContentStorage.PARTLY_CLEAR);
+    }
+    return upload.with(Encryption.SERVER_KEY).newObject(attributes, Optional.empty());
   }
 
   private static Headers ofWhole(
@@ -325,7 +341,9 @@ public final class Uploads {
       throws InterruptedException {
     try {
       Stored stored = large.write(new FollowUp(caller), upload.path(), manifest, object);
-      return new Completion.Done(manifest.etag(), manifest.size(), stored);
+      boolean isMixed = object.attributes().contains(Attributes.SLO_ENCRYPTION);
+      Encryption shown = isMixed ? Encryption.NONE : object.encryption();
+      return new Completion.Done(manifest.etag(), manifest.size(), stored, shown);
     } catch (Failure failure) {
       if (failure.kind() != Failure.Kind.CONDITION) {
         throw failure;
@@ -401,7 +419,7 @@ public final class Uploads {
                   Conditions.unquoted(attributes.getOr("ETag", "")),
                   HttpDate.parse(attributes.getOr("Last-Modified", "")).orElse(0),
                   attributes,
-                  found.encryption()))
+                  ContentStorage.encryptionOf(found)))
           : Optional.empty();
     } catch (Failure failure) {
       if (failure.kind() == Failure.Kind.MISSING) {

@@ -136,7 +136,7 @@ final class CopyObject {
             wanted
                 .withLater(body::attributes)
                 .repeating(known.flatMap(sum -> copy.etagAt(to)))
-                .encrypted(from.path().equals(to) ? inPlace(request, copy.source(), asked) : asked)
+                .encrypted(encryption(request, copy, asked))
                 .onlyIf(ConditionalWrites.in(request.headers()));
         Objects.Stored stored = copy.store(to, summed, body);
         Response answer = answer(stored, known.orElseGet(() -> body.checksums().getFirst()));
@@ -204,10 +204,10 @@ final class CopyObject {
         && !wanted.equals(Checksum.of(source.attributes()).map(Checksum::algorithm));
   }
 
-  /// Clients change metadata by a copy onto itself, which must not decrypt the object. At Amazon,
-  /// it gets at least SSE-S3.
-  private static Encryption inPlace(S3Request request, Found source, Encryption asked) {
-    return asked instanceof Encryption.ByDefault && source.isEncrypted() && !hasDefault(request)
+  /// The copy of an encrypted object gets at least SSE-S3, as at Amazon.
+  private static Encryption encryption(S3Request request, ObjectCopy copy, Encryption asked)
+      throws InterruptedException {
+    return asked instanceof Encryption.ByDefault && !hasDefault(request) && copy.needsEncryption()
         ? Encryption.SERVER_KEY
         : asked;
   }

@@ -89,15 +89,12 @@ final class ObjectCopier {
       throws InterruptedException {
     Found source = copy.source();
     long length = source.body().length();
-    if (length < 0 || length > constraints.maxFileSize().bytes()) {
-      throw new ApiException(413);
-    }
     if (copy.isManifest() && source.result() == Found.Result.PART) {
       throw ApiException.badRequest("A manifest is copied whole or not at all.");
     }
     Set<Carried> carried = isFresh(request) ? Set.of() : Set.of(Carried.METADATA);
     Objects.NewObject wanted =
-        encryption.ofCopy(source, to, copy.newObject(carried, given(request, to)));
+        encryption.ofCopy(copy, to, copy.newObject(carried, given(request, to)));
     long expiry = ContainerInfo.number(wanted.attributes(), "X-Delete-At");
     if (expiry > 0 && expiry <= request.start().getEpochSecond()) {
       throw ApiException.badRequest(
@@ -108,6 +105,10 @@ final class ObjectCopier {
     constraints.checkMetadata(Constraints.Target.OBJECT, wanted.attributes());
     if (RequestFlags.isTrue(request.headers(), NOT_MORE_PUBLIC)) {
       mustNotPublish(request, source, to, wanted.attributes());
+    }
+    // The console copies a larger object in parts, and relies on the check above.
+    if (length < 0 || length > constraints.maxFileSize().bytes()) {
+      throw new ApiException(413);
     }
     mustAllowEncryption(request, to, wanted);
     if (!from.account().equals(to.account())

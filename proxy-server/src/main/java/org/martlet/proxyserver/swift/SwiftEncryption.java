@@ -4,6 +4,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.container.BucketEncryption;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.ObjectAccess;
+import org.martlet.storageservice.object.ObjectCopy;
 import org.martlet.storageservice.object.Objects.NewObject;
 import org.martlet.storageservice.seal.Encryption;
 
@@ -12,7 +13,7 @@ import org.martlet.storageservice.seal.Encryption;
 ///
 /// - Threads: any; blocks.
 public final class SwiftEncryption {
-  /// `swift`, rclone and the console keep the content of large files in a container of this name.
+  /// `swift` and rclone keep the content of large files in a container of this name.
   private static final String SEGMENTS = "_segments";
 
   private final ObjectAccess access;
@@ -34,11 +35,12 @@ public final class SwiftEncryption {
 
   /// The copy of an encrypted object is encrypted. Onto itself, it stays as it is. Else the
   /// destination's default comes first.
-  NewObject ofCopy(Found source, ObjectPath to, NewObject wanted) {
+  NewObject ofCopy(ObjectCopy from, ObjectPath to, NewObject wanted) throws InterruptedException {
+    Found source = from.source();
     NewObject copy = ofUpload(to, wanted);
     boolean hasDefault = copy.bucket().isPresent() || hasDefault(to);
     if (!source.isEncrypted() || (hasDefault && !source.path().equals(to))) {
-      return copy;
+      return !hasDefault && from.needsEncryption() ? copy.encrypted(Encryption.SERVER_KEY) : copy;
     }
     // The id of a KMS key has a meaning only in its account.
     boolean staysInAccount = source.path().account().equals(to.account());

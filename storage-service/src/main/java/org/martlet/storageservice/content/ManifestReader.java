@@ -92,7 +92,7 @@ public final class ManifestReader {
         .findAny();
   }
 
-  private static ObjectPath in(ObjectPath container, String name) {
+  static ObjectPath in(ObjectPath container, String name) {
     return new ObjectPath(container.account(), container.container(), name);
   }
 
@@ -166,23 +166,26 @@ public final class ManifestReader {
   public Optional<VersionAddress> resolve(ObjectPath name) throws InterruptedException {
     ObjectPath path = name;
     for (int links = 0; links <= MAX_LINKS; links++) {
-      OptionalInt policy = policyOf(path);
-      ObjectHead head =
-          policy.isEmpty() ? ObjectHead.UNKNOWN : head(path, policy.getAsInt(), Optional.empty());
+      ObjectHead head = current(path);
       if (!head.isLive() && !head.isLost()) {
         break;
       }
       Optional<Symlink> link = Symlink.of(head.attributes());
       if (link.isEmpty()) {
-        return Optional.of(new VersionAddress(path, policy.getAsInt(), head.version()));
+        return Optional.of(new VersionAddress(path, policyOf(path).orElseThrow(), head.version()));
       }
       path = link.get().from(path);
     }
     return Optional.empty();
   }
 
+  ObjectHead current(ObjectPath name) throws InterruptedException {
+    OptionalInt policy = policyOf(name);
+    return policy.isEmpty() ? ObjectHead.UNKNOWN : head(name, policy.getAsInt(), Optional.empty());
+  }
+
   /// The storage policy of an object's container; empty if the container does not exist.
-  private OptionalInt policyOf(ObjectPath object) throws InterruptedException {
+  OptionalInt policyOf(ObjectPath object) throws InterruptedException {
     ObjectPath container = new ObjectPath(object.account(), object.container(), null);
     OptionalInt known = policies.get(container);
     if (known == null) {

@@ -17,6 +17,9 @@ public record ContentStorage(Encryption encryption, String storageClass) {
   /// Claims nothing.
   static final ContentStorage UNKNOWN = new ContentStorage(Encryption.NONE, StoragePolicy.STANDARD);
 
+  /// The [Attributes#SLO_ENCRYPTION] of a multipart object of which only some parts are encrypted.
+  public static final String PARTLY_CLEAR = "none";
+
   private static final String SERVER_KEY = "s3";
   private static final String KMS = "kms:";
 

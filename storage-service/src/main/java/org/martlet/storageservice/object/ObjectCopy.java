@@ -87,6 +87,11 @@ public final class ObjectCopy implements AutoCloseable {
     return source;
   }
 
+  /// Whether any of the bytes are encrypted, so that the copy must be. It may read many heads.
+  public boolean needsEncryption() throws InterruptedException {
+    return objects.hasEncryptedContent(caller, source);
+  }
+
   /// The bytes to copy.
   public Body body() {
     return body;

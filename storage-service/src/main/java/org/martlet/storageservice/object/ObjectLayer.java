@@ -51,4 +51,9 @@ public abstract class ObjectLayer implements Objects {
       throws InterruptedException {
     return below.reserveParts(caller, upload, mark, check);
   }
+
+  @Override
+  public boolean hasEncryptedContent(Caller caller, Found found) throws InterruptedException {
+    return below.hasEncryptedContent(caller, found);
+  }
 }

@@ -140,6 +140,11 @@ public interface Objects {
     boolean areStillReferenced() throws InterruptedException;
   }
 
+  /// Whether an object that was read is encrypted, or any of its segments is.
+  default boolean hasEncryptedContent(Caller caller, Found found) throws InterruptedException {
+    return found.isEncrypted();
+  }
+
   /// The result of a write.
   ///
   /// @param etag the body's MD5, in hexadecimal; with SSE-C other digits of that length

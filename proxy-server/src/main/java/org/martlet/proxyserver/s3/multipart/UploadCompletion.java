@@ -147,7 +147,7 @@ public final class UploadCompletion {
       case Completion.Done done -> {
         Headers shown = new Headers();
         VersionIds.show(done.stored(), shown);
-        EncryptionHeaders.show(upload.encryption(), shown);
+        EncryptionHeaders.show(done.encryption(), shown);
         lifecycle.ofWritten(
             upload.path(), upload.attributes(), done.size(), done.stored().at(), shown);
         yield new Made(done.etag(), checksum.get(), shown);
