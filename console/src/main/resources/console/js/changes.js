@@ -1,6 +1,7 @@
 // Deletes, moves and copies files. The server does the work, so no content passes through the browser.
 import { ask, forbidden, fromField, ifForbidden, inWords, list, pathOf, Refusal, REMEDY } from './api.js';
 import { change, metadata } from './fields.js';
+import { copyInParts, LARGEST_PUT } from './s3/multipart-upload.js';
 import { shown } from './words.js';
 
 const AT_ONCE = 4;
@@ -134,7 +135,11 @@ export async function copy(account, from, to, { same, publishes }) {
   const large = Boolean(head.headers.get('X-Static-Large-Object'));
   const headers = { 'X-Copy-From': field(from), 'X-If-Not-More-Public': String(!publishes) };
   const store = (query, expect) => ask('PUT', target + query, { headers, expect }).catch(ifForbidden(`store a copy as ${shown(to.name)}`));
-  if (!large || !(await store('?multipart-manifest=get', [409])).ok) await store('');
+  const isHuge = Number(head.headers.get('Content-Length')) > LARGEST_PUT;
+  const first = large && await store('?multipart-manifest=get', isHuge ? [409, 413] : [409]);
+  // A multipart object has no list that could be copied. The server has checked by now that the copy publishes nothing.
+  if (first.status === 413) await copyInParts(field(from), head.headers, { account, bucket: to.container, key: to.name });
+  else if (!first.ok) await store('');
 }
 
 // The server keeps everything of the file, or refuses and says why.

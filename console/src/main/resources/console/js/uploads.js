@@ -1,7 +1,8 @@
 // The queue of uploads. It continues across pages and sign-ins, until the user closes the window.
 import { ask, ifForbidden, list, onSession, pathOf } from './api.js';
 import { md5 } from './digest.js';
-import { send, storing, WHOLE } from './sending.js';
+import { discard } from './s3/multipart-upload.js';
+import { send, storing } from './sending.js';
 import { before } from './listing.js';
 import { byBytes } from './words.js';
 
@@ -58,11 +59,11 @@ async function start(job) {
 }
 
 function failed(job, fault) {
-  // The server keeps segments that have arrived.
-  if (job.file.size <= WHOLE) job.sent = 0;
+  // The server keeps the parts that have arrived.
+  if (!job.upload) job.sent = 0;
   // An answer can be lost although the server has stored the file.
   job.begun = true;
-  if (job.dropped) return;
+  if (job.dropped) { if (job.upload) discard(job.upload); return; }
   if (fault.name === 'AbortError') { job.state = 'waiting'; return; }
   job.reason = fault.message;
   if (fault.status === 401) { job.state = 'waiting'; paused = true; return; }
@@ -163,7 +164,8 @@ export const uploads = {
   again(job) { job.state = 'waiting'; job.reason = ''; next(); },
   drop(job) {
     job.dropped = true;
-    job.stop?.abort();
+    if (job.state === 'running') job.stop.abort();
+    else if (job.upload) discard(job.upload);
     jobs.delete(job);
     next();
   },

@@ -57,7 +57,7 @@ export function OpenUploads({ changed, ...place }) {
     'Previous uploads', 'More uploads');
   /** @param {{uploads: Upload[]}} page */
   const show = ({ uploads }) => html`<p class="soft">${uploads.length
-    ? 'S3 programs have begun these multipart uploads. The parts take space until an upload is completed or aborted.'
+    ? 'These multipart uploads are unfinished. Their parts take space until an upload is completed or aborted.'
     : `No ${isFirst ? '' : 'further '}multipart upload is open.`}</p>
     <ul class="versions">${uploads.map(upload =>
     html`<${One} key=${upload.id} upload=${upload} changed=${() => { state.reload(); changed(); }} />`)}</ul>`;

@@ -29,7 +29,7 @@ export class S3Refusal extends Refusal {
 }
 
 /** @param {Target} target */
-function urlOf({ account, bucket, key, query = '' }) {
+export function urlOf({ account, bucket, key, query = '' }) {
   const search = typeof query === 'string' ? query : Object.entries(query)
     .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(value)}`)).join('&');
   return pathOf(account, bucket, key).replace('/v1/', '/s3/') + (search && '?' + search);
@@ -41,8 +41,8 @@ async function contentMd5(body) {
   return btoa(hex.replace(/../g, byte => String.fromCharCode(parseInt(byte, 16))));
 }
 
-/** @type {(response: Response, text: string) => S3Refusal} */
-function refusalOf({ status, headers }, text) {
+/** @type {(response: {status: number, headers: Headers}, text: string) => S3Refusal} */
+export function refusalOf({ status, headers }, text) {
   const type = headers.get('content-type') ?? '';
   if (!text || !type.includes('/xml')) return new S3Refusal(status, '', type.includes('/plain') ? text.trim() : '');
   const error = parse(text), message = textOf(error, 'Message');
@@ -74,3 +74,16 @@ export async function s3(method, target, { headers = {}, body, absent = [], sign
  * @param {AbortSignal} [signal]
  */
 export const documentOf = async (target, signal) => parse((await s3('GET', target, { signal }))?.text ?? '');
+
+/**
+ * Gets the document of a change. If the change takes long, its response begins with 200 even if it then fails.
+ * @param {string} method
+ * @param {Target} target
+ * @param {{headers?: Record<string, string>, body?: string, signal?: AbortSignal}} options
+ */
+export async function resultOf(method, target, options) {
+  const result = parse((await s3(method, target, options))?.text ?? ''), code = textOf(result, 'Code');
+  if (result.name !== 'Error') return result;
+  const mayPass = ['InternalError', 'ServiceUnavailable', 'SlowDown'].includes(code);
+  throw new S3Refusal(mayPass ? 503 : 400, code, textOf(result, 'Message'));
+}

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
@@ -244,19 +245,19 @@ class ConsoleIT extends TenantCase {
     browser.awaitText("1 file arrived");
     assertThat(versions(client, "once", "small")).isEqualTo(1L);
 
-    // The answer to the last request for a large file is lost. This one has parts of a byte each.
+    // The answer to the last request for a large file is lost. This one has the least parts.
     browser.await(
         """
         (() => {
           const real = window.fetch;
           window.fetch = async (path, options) => {
             const answer = await real(path, options);
-            if (!path.endsWith('multipart-manifest=put')) return answer;
+            if (options?.method !== 'POST' || !path.includes('uploadId=')) return answer;
             window.fetch = real;
             throw new TypeError('lost');
           };
           const file = { name: 'large', type: '', size: 300e6, lastModified: 1000 };
-          file.slice = () => new Blob(['x']);
+          file.slice = () => new Blob([new Uint8Array(5 << 20)]);
           import('%sjs/uploads.js').then(({ uploads }) => {
             uploads.add({ account: 'AUTH_%s', container: 'once', folder: '' }, [{ file, path: 'large' }]);
           });
@@ -264,10 +265,63 @@ class ConsoleIT extends TenantCase {
         })()"""
             .formatted(url, tenant.account()));
     browser.awaitText("2 files arrived");
-    assertThat(client.get("/once/large").body()).hasSize(5);
+    assertThat(client.get("/once/large").body().length).isEqualTo(25 << 20);
     assertThat(versions(client, "once", "large")).isEqualTo(1L);
-    // To ask whether there is a container for the segments is an error to a browser's log.
-    assertThat(browser.complaints()).allMatch(line -> line.contains("404"));
+    assertThat(client.head("/once_segments").statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void aLargeUploadIsContinuedOnlyWithItsOwnPartsAndStopFreesThem() throws IOException {
+    client.createContainer("Long%20Films");
+    browser.go(url + "#/files/Long%20Films/");
+    browser.awaitText("Drop files or folders here");
+    // A file has five parts of 5 MiB. `cut` runs in place of sending the third one.
+    browser.await(
+        """
+        Promise.all(['sending', 'uploads', 'file/multipart', 's3/multipart-upload', 'api']
+            .map(name => import(`%sjs/${name}.js`))).then(modules => {
+          window.m = Object.assign({}, ...modules);
+          window.place = { account: 'AUTH_%s', container: 'Long Films' };
+          window.film = (byte, cut) => ({ name: 'film', type: 'video/mp4', size: 300e6, lastModified: 1000,
+            slice: start => (start === 128 << 20 && cut?.(), new Blob([new Uint8Array(5 << 20).fill(byte)])) });
+          window.unfinished = async () => (await m.uploadsIn(place, 10)).uploads.length;
+          const open = XMLHttpRequest.prototype.open;
+          XMLHttpRequest.prototype.open = function (...all) { window.puts++; open.apply(this, all); };
+          window.sendFilm = async file => {
+            window.puts = 0;
+            await m.send({ ...place, name: 'a/film', file }, () => {}, new AbortController().signal)
+              .catch(fault => { if (fault !== 'cut') throw fault; });
+            return `${puts} sent, ${await unfinished()} open`;
+          };
+          return true;
+        })"""
+            .formatted(url, tenant.account()));
+
+    assertThat(browser.await("sendFilm(film(1, () => { throw 'cut'; }))"))
+        .hasToString("2 sent, 1 open");
+    assertThat(browser.await("sendFilm(film(2))")).hasToString("5 sent, 1 open");
+    assertThat(browser.await("sendFilm(film(1))")).hasToString("3 sent, 0 open");
+
+    browser.await(
+        """
+        m.ask('HEAD', m.pathOf(place.account, place.container, 'a/film')).then(({ headers }) => m.copyInParts(
+          '/Long%20Films/a%2Ffilm', headers, { account: place.account, bucket: place.container, key: 'copy' }))
+          .then(() => true)""");
+    for (String name : List.of("a/film", "copy")) {
+      var stored = client.get("/Long%20Films/" + name);
+      assertThat(stored.body().length).isEqualTo(25 << 20);
+      assertThat(stored.body()[(25 << 20) - 1]).isEqualTo((byte) 1);
+      assertThat(stored.headers().firstValue("Content-Type")).contains("video/mp4");
+      assertThat(stored.headers().firstValue("X-Object-Meta-Mtime")).contains("1.000000");
+    }
+
+    browser.await(
+        """
+        m.uploads.add({ ...place, folder: '' },
+          [{ path: 'stopped', file: film(3, () => { window.isCut = true; setTimeout(m.uploads.stopAll); }) }])
+          .then(() => true)""");
+    browser.await("window.isCut && unfinished().then(count => count === 0)");
+    assertThat(client.head("/Long%20Films/stopped").statusCode()).isEqualTo(404);
   }
 
   @Test

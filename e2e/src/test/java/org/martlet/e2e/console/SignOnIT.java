@@ -222,7 +222,7 @@ class SignOnIT {
     browser.await(
         """
         import('./js/sending.js').then(({ send, WHOLE }) => send({
-          file: Object.defineProperty(new File(['big'], 'big'), 'size', { value: WHOLE + 1 }),
+          file: { size: WHOLE + 1, lastModified: 1000, slice: () => new Blob([new Uint8Array(5 << 20)]) },
           account: 'AUTH_test', container: 'dan', name: 'big', begun: true,
         }, () => {}, new AbortController().signal)).then(() => true)
         """);
