@@ -305,7 +305,7 @@ class ReplicasIT extends MirrorCase {
     assertArrives("link", put("link", "", "X-Symlink-Target", own + "1"));
     assertArrives(
         "fixed", put("fixed", "", "X-Symlink-Target", own + "1", "X-Symlink-Target-Etag", MD5));
-    assertArrives("s/1", segment);
+    assertThat(status("s/1", segment)).isEqualTo(ReplicationStatus.COMPLETED);
     put("s/1", "only at the source");
     assertThat(Stream.of("slo", "dlo", "link", "fixed").map(name -> get(target + "/" + name)))
         .containsOnly(BODY);
@@ -348,7 +348,8 @@ class ReplicasIT extends MirrorCase {
     target = other;
     destination.open(caller(), source, mirror.withTargetId(""));
     target = links;
-    assertArrives("o", id);
+    assertThat(copy("o", id).reason()).contains("in the container shared are not replicated");
+    assertThat(look(links, "o", id).isLive()).isTrue();
   }
 
   private record OneBucket(String bucket, String transactionId, Instant at) implements Caller {

@@ -117,6 +117,11 @@ public record VersionContent(
         || (Attributes.kind(name).isReplacedByPost() && !Attributes.isHidden(name));
   }
 
+  /// Whether it is a symlink or a manifest of Swift, whose content lies in other objects.
+  public boolean refers() {
+    return link.isPresent() || payload.form == Form.MANIFEST || metadata.containsKey(SEGMENTS);
+  }
+
   public Stamped register(Register kind) {
     return requireNonNull(registers.get(kind));
   }

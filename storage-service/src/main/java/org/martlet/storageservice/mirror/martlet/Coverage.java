@@ -99,7 +99,7 @@ record Coverage(Subject subject, ObjectHead head, ContainerInfo bucket) {
     return isGoingBack() && !has(MirrorRule.Option.REPLICA_CHANGES);
   }
 
-  private boolean isFromThere() {
+  boolean isFromThere() {
     return Replica.of(head)
         .filter(replica -> replica.from().equals(mirror().targetId()))
         .isPresent();

@@ -87,7 +87,8 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
 
   @Override
   public Sent send(Caller caller, Subject subject) throws SourceFault, InterruptedException {
-    return new Delivery(sighting(caller, subject), channel(caller, subject)).send(subject);
+    Sighting here = sighting(caller, subject);
+    return new Delivery(here, new ReferentCheck(this, caller, subject).channel(here)).send(subject);
   }
 
   @Override
@@ -151,10 +152,11 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
   }
 
   private Inquiry inquiry(Caller caller, Subject subject) throws InterruptedException {
-    return new Inquiry(sighting(caller, subject), channel(caller, subject));
+    Sighting here = sighting(caller, subject);
+    return new Inquiry(here, new ReferentCheck(this, caller, subject).channel(here));
   }
 
-  private Sighting sighting(Caller caller, Subject subject) throws InterruptedException {
+  Sighting sighting(Caller caller, Subject subject) throws InterruptedException {
     ReplicaStore store = local.store();
     return Sighting.of(
         new LocalVersions(store.layers().foreign(), store.containers(), caller, subject.path()),
@@ -163,7 +165,7 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
         store.clock());
   }
 
-  private Channel channel(Caller caller, Subject subject) {
+  Channel channel(Caller caller, Subject subject) {
     return channel(caller, subject.bucket(), subject.mirror());
   }
 

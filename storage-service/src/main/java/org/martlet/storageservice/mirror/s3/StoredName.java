@@ -111,7 +111,7 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
     long size = content.payload().size();
     String etag = content.payload().etag();
     boolean isSealed = content.sealing() != VersionContent.Sealing.NONE;
-    if (refers(content)) {
+    if (content.refers()) {
       Found found = resolve(Reading.head().withVersion(head.version()));
       found.discard();
       size =
@@ -120,7 +120,10 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
               .size()
               .orElseThrow(() -> new ObjectRefusal("It has too many segments to tell its size."));
       etag = found.head().etag();
-      isSealed |= found.isEncrypted();
+      isSealed = isSealed || objects.hasEncryptedContent(records.caller(), found);
+      if (size == 0 && content.metadata().containsKey(VersionContent.SEGMENTS)) {
+        throw new ObjectRefusal("It has no segments yet. Retry when they are uploaded.");
+      }
     }
     Map<String, String> tags = TagText.parse(head.register(Register.TAGS));
     Optional<Retention> retention =
@@ -150,7 +153,7 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
         isHeld,
         storage(content, isSealed, rule),
         checksum(content),
-        refers(content) ? original.notKnowing(Aspect.ETAG) : original);
+        content.refers() ? original.notKnowing(Aspect.ETAG) : original);
   }
 
   private VersionContent content(ObjectHead head) throws InterruptedException {
@@ -169,14 +172,8 @@ record StoredName(LocalVersions records, Objects objects, Mirror sending) implem
     }
   }
 
-  private static boolean refers(VersionContent content) {
-    return content.link().isPresent()
-        || content.payload().form() == VersionContent.Form.MANIFEST
-        || content.metadata().containsKey(VersionContent.SEGMENTS);
-  }
-
   private static boolean isOnePut(VersionContent content) {
-    return !refers(content)
+    return !content.refers()
         && content.payload().form() == VersionContent.Form.WHOLE
         && content.payload().size() <= LARGEST_PUT;
   }
