@@ -111,6 +111,17 @@ class AttachedBucketIT extends CopyCase {
             : "");
   }
 
+  /// A copy of the object goes by the same fact, and so is encrypted.
+  @Test
+  void anObjectThatItsSourceEncryptsCountsAsEncrypted() throws Exception {
+    create();
+    s3("PUT", "/o", BODY);
+    create();
+    attach("s3", BucketImport.State.ATTACHED);
+
+    assertThat(header(s3("GET", "/o", ""), "x-amz-server-side-encryption")).isEqualTo("AES256");
+  }
+
   @Test
   @Tag("short")
   void readsShowTheSameBeforeAndAfterTheCopy() throws Exception {

@@ -36,6 +36,7 @@ import org.martlet.storageservice.large.StaticLargeObjects;
 import org.martlet.storageservice.object.Found;
 import org.martlet.storageservice.object.RangedRead;
 import org.martlet.storageservice.object.Reading;
+import org.martlet.storageservice.seal.Encryption;
 
 /// Reads one version at the source, and shows it as a device would show its copy. It stores
 /// nothing.
@@ -167,9 +168,11 @@ record SourceRead(
   private Found object(Head head) throws InterruptedException {
     SourceVersion version = head.version;
     boolean isJoined = !SourceAttributes.hasDigest(version) || version.etag().contains("-");
-    Found found =
-        new Found(
-            Found.Result.WHOLE, head.attributes, head.body.orElseGet(Body::empty), path, isJoined);
+    boolean isEncrypted =
+        version.details() instanceof SourceVersion.S3 s3 && s3.encryption().isPresent();
+    Encryption encryption = isEncrypted ? Encryption.SERVER_KEY : Encryption.NONE;
+    Body body = head.body.orElseGet(Body::empty);
+    Found found = new Found(Found.Result.WHOLE, head.attributes, body, path, isJoined, encryption);
     if (head.body.isPresent()) {
       return found;
     }
