@@ -15,6 +15,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
@@ -42,6 +44,7 @@ import org.martlet.common.protocol.VersionId;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.large.DynamicLargeObjects.Prefix;
@@ -54,6 +57,8 @@ import org.martlet.storageservice.object.Symlink;
 public final class ManifestReader {
   private static final int PAGE = 1000;
   private static final int MAX_LINKS = 10;
+  private static final int MAX_NESTED = 100_000;
+  private static final int AT_ONCE = 8;
 
   private final StorageCluster cluster;
   private final Caller caller;
@@ -80,6 +85,58 @@ public final class ManifestReader {
         .orElse(List.of());
   }
 
+  /// Is called for several names at once, also for those that have no object.
+  public interface ReferentVisitor<T> {
+    Optional<T> visit(ObjectPath name, ObjectHead current) throws InterruptedException;
+  }
+
+  /// Visits the names to which a symlink or one of Swift's large objects refers, also through
+  /// further ones, until the visitor has a result. The prefix of a dynamic manifest counts as a
+  /// name, since segments may appear there later.
+  public <T> Optional<T> findReferent(ObjectPath path, ObjectHead head, ReferentVisitor<T> visitor)
+      throws InterruptedException {
+    Set<ObjectPath> nested = ConcurrentHashMap.newKeySet();
+    var left = new ConcurrentLinkedQueue<Map.Entry<ObjectPath, ObjectHead>>();
+    FewAtOnce.Search<ObjectPath, T> search =
+        name -> {
+          ObjectHead current = current(name);
+          if (refers(current) && nested.add(name)) {
+            left.add(Map.entry(name, current));
+          }
+          return visitor.visit(name, current);
+        };
+    for (var next = Map.entry(path, head); next != null; next = left.poll()) {
+      for (var page : Iterables.partition(referents(next.getKey(), next.getValue()), PAGE)) {
+        List<T> found = FewAtOnce.found(page, AT_ONCE, search);
+        if (!found.isEmpty()) {
+          return Optional.of(found.getFirst());
+        } else if (nested.size() > MAX_NESTED) {
+          throw new Failure(Failure.Kind.CONFLICT, "It nests too many large objects and symlinks.");
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean refers(ObjectHead version) {
+    return version.isLive()
+        && !Attributes.isMadeOfParts(version.attributes())
+        && Stream.of(Attributes.SLO_FLAG, Attributes.DLO_MANIFEST, Attributes.SYMLINK_TARGET)
+            .anyMatch(name -> !version.attributes().getOr(name, "").isEmpty());
+  }
+
+  private Iterable<ObjectPath> referents(ObjectPath path, ObjectHead head)
+      throws InterruptedException {
+    Optional<Symlink> link = Symlink.of(head.attributes());
+    if (link.isPresent() || !refers(head)) {
+      return link.map(target -> target.from(path)).stream().toList();
+    }
+    Optional<Prefix> prefix = Prefix.of(path, head.attributes());
+    return Iterables.concat(
+        prefix.map(start -> in(start.container(), start.text())).stream().toList(),
+        pieces(new VersionAddress(path, policyOf(path).orElse(0), head.version())));
+  }
+
   /// The bytes of all parts or segments; empty if the version is no manifest.
   public OptionalLong size(VersionAddress manifest) throws InterruptedException {
     Headers stored =
@@ -92,7 +149,7 @@ public final class ManifestReader {
         .findAny();
   }
 
-  static ObjectPath in(ObjectPath container, String name) {
+  private static ObjectPath in(ObjectPath container, String name) {
     return new ObjectPath(container.account(), container.container(), name);
   }
 
@@ -179,13 +236,13 @@ public final class ManifestReader {
     return Optional.empty();
   }
 
-  ObjectHead current(ObjectPath name) throws InterruptedException {
+  private ObjectHead current(ObjectPath name) throws InterruptedException {
     OptionalInt policy = policyOf(name);
     return policy.isEmpty() ? ObjectHead.UNKNOWN : head(name, policy.getAsInt(), Optional.empty());
   }
 
   /// The storage policy of an object's container; empty if the container does not exist.
-  OptionalInt policyOf(ObjectPath object) throws InterruptedException {
+  private OptionalInt policyOf(ObjectPath object) throws InterruptedException {
     ObjectPath container = new ObjectPath(object.account(), object.container(), null);
     OptionalInt known = policies.get(container);
     if (known == null) {

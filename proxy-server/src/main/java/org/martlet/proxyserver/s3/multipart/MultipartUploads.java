@@ -1,7 +1,5 @@
 package org.martlet.proxyserver.s3.multipart;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -17,7 +15,6 @@ import org.martlet.proxyserver.s3.lifecycle.LifecycleHeaders;
 import org.martlet.proxyserver.s3.version.CopiedObject;
 import org.martlet.proxyserver.s3.xml.XmlWriter;
 import org.martlet.storageservice.OpenUpload;
-import org.martlet.storageservice.UploadToken;
 import org.martlet.storageservice.UploadedPart;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.checksum.Checksum;
@@ -41,12 +38,6 @@ public final class MultipartUploads {
   private final Uploads uploads;
   private final Objects objects;
   private final LifecycleHeaders lifecycle;
-
-  /// Spares each further part of a copy the search through all segments of its source.
-  private final Cache<PartSource, Boolean> encryptedSources =
-      CacheBuilder.newBuilder().maximumSize(1000).build();
-
-  private record PartSource(UploadToken upload, ObjectPath path, String etag) {}
 
   /// @param objects with all layers; sources of copied parts are read from them
   public MultipartUploads(Uploads uploads, Objects objects, LifecycleHeaders lifecycle) {
@@ -128,7 +119,9 @@ public final class MultipartUploads {
     try (ObjectCopy copy = source.open(objects, caller, conditions, wanted);
         UploadBody body = checksum.over(copy.body())) {
       range.ifPresent(text -> mustBeAll(copy.source(), text));
-      OpenUpload upload = encryptedFor(begun, copy);
+      // Encrypted bytes get at least SSE-S3, even in an upload without encryption.
+      boolean isExposed = begun.encryption() instanceof Encryption.None && copy.needsEncryption();
+      OpenUpload upload = isExposed ? begun.with(Encryption.SERVER_KEY) : begun;
       UploadedPart part =
           copy.transfer(
               () ->
@@ -148,19 +141,6 @@ public final class MultipartUploads {
       source.show(copy.source().attributes(), answer.headers());
       return answer;
     }
-  }
-
-  /// A part that is copied from encrypted bytes gets SSE-S3, even in an upload without encryption.
-  private OpenUpload encryptedFor(OpenUpload upload, ObjectCopy copy) throws InterruptedException {
-    if (!(upload.encryption() instanceof Encryption.None)) {
-      return upload;
-    }
-    Found source = copy.source();
-    var key = new PartSource(upload.token(), source.path(), source.head().etag());
-    Boolean known = source.isEncrypted() ? Boolean.TRUE : encryptedSources.getIfPresent(key);
-    boolean needsEncryption = known == null ? copy.needsEncryption() : known;
-    encryptedSources.put(key, needsEncryption);
-    return needsEncryption ? upload.with(Encryption.SERVER_KEY) : upload;
   }
 
   private static String checked(String range) {

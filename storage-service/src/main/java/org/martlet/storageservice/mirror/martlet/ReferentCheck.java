@@ -13,7 +13,6 @@ import org.martlet.remote.SourceFault;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.content.ManifestReader;
-import org.martlet.storageservice.content.ReferentWalk;
 import org.martlet.storageservice.mirror.Subject;
 
 /// Keeps a manifest or a symlink from counting as replicated while the destination lacks the
@@ -42,13 +41,13 @@ record ReferentCheck(MartletDestination destination, Caller caller, Subject subj
             default -> false;
           };
       ObjectHead head = here.look(offer.state().version());
-      if (!isThere || !ReferentWalk.refers(head) || here.coverage(subject, head).isFromThere()) {
+      if (!isThere || here.coverage(subject, head).isFromThere()) {
         return receipt;
       }
       boolean sends = ask instanceof Message.Apply;
       Receipt.Kind kind = sends ? Receipt.Kind.PARTLY : Receipt.Kind.ABSENT;
-      return new ReferentWalk(new ManifestReader(store().layers().repair().cluster(), caller))
-          .find(subject.path(), head, (name, current) -> problem(name, current, sends))
+      return new ManifestReader(destination.local().store().layers().repair().cluster(), caller)
+          .findReferent(subject.path(), head, (name, current) -> problem(name, current, sends))
           .map(text -> new Receipt(kind, text, receipt.shown(), List.of()))
           .orElse(receipt);
     };
@@ -94,7 +93,7 @@ record ReferentCheck(MartletDestination destination, Caller caller, Subject subj
             own.cluster(),
             own.account(),
             String.valueOf(name.container()));
-    return store().containers().info(name).mirrors().all().stream()
+    return destination.local().store().containers().info(name).mirrors().all().stream()
         .filter(mirror -> mirror.target().equals(wanted) && !mirror.broken())
         .findAny();
   }
@@ -128,9 +127,5 @@ record ReferentCheck(MartletDestination destination, Caller caller, Subject subj
 
   private static boolean lacks(Receipt aboutCurrent) {
     return aboutCurrent.shown().map(Shown::lacksOffered).orElse(true);
-  }
-
-  private ReplicaStore store() {
-    return destination.local().store();
   }
 }
