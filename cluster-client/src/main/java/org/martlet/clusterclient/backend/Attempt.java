@@ -10,12 +10,23 @@ import org.martlet.common.protocol.BackendHeaders;
 ///
 /// @param refusers the devices that have refused each request with that clock
 /// @param began when the first of them was sent, by the [WaitClock]
-/// @param isOnPrimary whether a primary with a vote has taken it from this very request
+/// @param isOnPrimary whether a primary with a vote has taken it from one of these requests
+/// @param keepers the devices that may have it as a version: all that were asked, except those
+///     whose last answer was a refusal without that version
 public record Attempt(
-    BackendAnswer answer, Set<Vote.Voter> refusers, long began, boolean isOnPrimary) {
+    BackendAnswer answer,
+    Set<Vote.Voter> refusers,
+    long began,
+    boolean isOnPrimary,
+    Set<Vote.Voter> keepers) {
   /// Whether a promise has kept it from a majority, while some device may have it.
   public boolean isOpen() {
     return answer.headers().contains(BackendHeaders.PROMISED);
+  }
+
+  /// Whether every device that was asked has refused a new version, so that it may get another id.
+  public boolean isNowhere() {
+    return keepers.isEmpty();
   }
 
   /// The clock of that promise.
@@ -25,6 +36,6 @@ public record Attempt(
 
   /// The same if a client may have read the change, whatever devices say from now on.
   public Attempt perhapsRead() {
-    return new Attempt(answer, Set.of(), began, isOnPrimary);
+    return new Attempt(answer, Set.of(), began, isOnPrimary, keepers);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -61,7 +62,10 @@ final class Conversation {
   /// The devices that had refused each request with the present clock, at the [#finish].
   private final Set<Vote.Voter> refusers = new HashSet<>();
 
-  /// Whether a primary with a vote has taken the change in this round.
+  /// See [Attempt#keepers].
+  private final Set<Vote.Voter> keepers = ConcurrentHashMap.newKeySet();
+
+  /// Whether a primary with a vote has taken the change with the present clock.
   private volatile boolean isOnPrimary;
 
   private final FullDevices full = new FullDevices();
@@ -118,11 +122,13 @@ final class Conversation {
   /// Makes the first round a further request of an attempt. Call it before the first event.
   void resume(Attempt attempt) {
     earlier = attempt;
+    keepers.addAll(attempt.keepers());
+    isOnPrimary = attempt.isOnPrimary();
   }
 
   /// What the last round has shown; after [#answer].
   Attempt attempt(BackendAnswer answer) {
-    return new Attempt(answer, Set.copyOf(refusers), firstSent(), isOnPrimary);
+    return new Attempt(answer, Set.copyOf(refusers), firstSent(), isOnPrimary, Set.copyOf(keepers));
   }
 
   private long firstSent() {
@@ -277,6 +283,7 @@ final class Conversation {
     nodes = order.get();
     earlier = null;
     refusers.clear();
+    keepers.clear();
     isOnPrimary = false;
     answers.clear();
     copyOfSlot.clear();
@@ -297,6 +304,7 @@ final class Conversation {
       BooleanSupplier counts,
       Consumer<@Nullable Response> heard) {
     copies.asked();
+    keepers.add(node.voter());
     Running asked = new Running(node, call, client.clock().nanos());
     running.put(slot, asked);
     Listening.to(
@@ -348,6 +356,12 @@ final class Conversation {
     answers.put(vote.voter(), response.headers());
     if (!result.isDone() && vote.status() == 409 && hasAlwaysRefused(vote)) {
       refusers.add(vote.voter());
+    }
+    // While data moves, a device may have handed over what it took from an earlier request.
+    if (vote.status() == 409
+        && vote.past() != Past.HELD
+        && (hasAlwaysRefused(vote) || rules.majority().electorate().rings().size() == 1)) {
+      keepers.remove(vote.voter());
     }
     if (vote.status() != 409
         && tookIt(response)

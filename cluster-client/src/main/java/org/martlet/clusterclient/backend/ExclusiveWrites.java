@@ -1,5 +1,6 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,15 +73,19 @@ public final class ExclusiveWrites {
     /// The second step: a command with the promised clock, and the states that it may replace.
     public DeviceChange change(DeviceCommand command) {
       // This includes the change itself: see tookIt.
-      return command
-          .at(at)
-          .withClaimed(Stream.concat(promises.states.stream(), Stream.of(at)).toList());
+      var clocks = Stream.concat(promises.stateOf.values().stream(), Stream.of(at, promises.at));
+      return command.at(at).withClaimed(clocks.distinct().toList());
+    }
+
+    /// The same promise for a change that completes the state which it has found, with its clock.
+    public Claim completing() {
+      return new Claim(seen, seen, current, isSettled, promises);
     }
 
     /// Whether a plain write after this clock has taken effect. That is so if all states are later
     /// than all earlier promises: each exclusive write among them has then seen such a state.
     public boolean showsPlainWriteAfter(Timestamp clock) {
-      Timestamp oldest = Collections.min(promises.states);
+      Timestamp oldest = Collections.min(promises.stateOf.values());
       return oldest.isAfter(clock)
           && promises.told.stream()
               .map(told -> ObjectHead.parseClock(told.get(BackendHeaders.PROMISED)))
@@ -88,13 +93,19 @@ public final class ExclusiveWrites {
     }
 
     /// Whether a majority has something after a write, and no conditional write has replaced that
-    /// write unseen. One that has not heard the primary with the write would have left a fence.
+    /// write unseen. Those that have heard all primaries have heard the one with the write.
     ///
     /// @param clock of a write that a primary has taken while it heeded its promises
     public boolean hasPassed(Timestamp clock) {
-      return Collections.min(promises.states).isAfter(clock)
-          && !earlierFence().overtakes(clock)
+      long later = promises.stateOf.values().stream().filter(state -> state.isAfter(clock)).count();
+      return later > promises.placement.replicas() / 2
+          && !earlierFence().mayHaveMissed(clock)
           && !promises.placement.isMoving();
+    }
+
+    /// Whether an earlier exclusive change that it has not found can never appear.
+    public boolean rulesOutOthers() {
+      return promises.hasHeardAll && !promises.placement.isMoving();
     }
 
     /// Whether the present primaries among the answers are too few by themselves.
@@ -104,15 +115,15 @@ public final class ExclusiveWrites {
       }
       Electorate electorate = promises.placement.electorate();
       return !electorate.isHeard(
-          promises.promisers.stream()
+          promises.promisers().stream()
               .map(BackendNode::key)
               .filter(electorate::isPresent)
               .collect(Collectors.toMap(device -> device, device -> Standing.VOTER)));
     }
 
-    /// Whether a device that has not promised may have a write which the change would replace.
+    /// Whether a read can do without a primary, which may be the only one with the change.
     public boolean needsFence() {
-      return !promises.hasHeardAll;
+      return !promises.hasHeardAll || promises.placement.members().size() > 2;
     }
 
     public Fence earlierFence() {
@@ -120,12 +131,12 @@ public final class ExclusiveWrites {
     }
 
     public Fence fence() {
-      return earlierFence().next(at, promises.states);
+      return earlierFence().next(at, promises.stateOf.values(), promises.hasHeardAll);
     }
 
     /// Whether this has found all states that another claim or look has found.
     public boolean hasSeenAllOf(Claim other) {
-      return promises.states.containsAll(other.promises.states);
+      return promises.stateOf.values().containsAll(other.promises.stateOf.values());
     }
 
     /// Whether all primaries have promised.
@@ -134,22 +145,26 @@ public final class ExclusiveWrites {
     }
   }
 
-  /// @param states the clocks of the devices' states: a change must name them
+  /// @param at the clock of the claim
+  /// @param stateOf for each device that has promised, the clock of its state: a change must name them
   /// @param nodes the devices that have promised, or were silent and may have
-  /// @param promisers the devices that have promised
   /// @param witness a device that has the current object
   /// @param rules when the change is accepted
   /// @param told the answers of the devices
   /// @param hasHeardAll whether each device has promised or left
   record Promises(
       Placement placement,
-      Set<Timestamp> states,
+      Timestamp at,
+      ImmutableMap<BackendNode, Timestamp> stateOf,
       List<BackendNode> nodes,
-      List<BackendNode> promisers,
       BackendNode witness,
       WriteRules rules,
       List<Headers> told,
-      boolean hasHeardAll) {}
+      boolean hasHeardAll) {
+    List<BackendNode> promisers() {
+      return stateOf.keySet().asList();
+    }
+  }
 
   /// The result of a claim.
   public sealed interface Answer {
@@ -208,7 +223,7 @@ public final class ExclusiveWrites {
         .agreedReads()
         .copy(
             new ObjectQuery(promises.placement, policy(request), request, cluster.listingHedging()),
-            promises.promisers);
+            promises.promisers());
   }
 
   private AllAnswers.Patience until(Predicate<List<BackendAnswer>> enough) {
@@ -246,15 +261,18 @@ public final class ExclusiveWrites {
     Promises promises =
         new Promises(
             placement,
-            promised.stream().map(ExclusiveWrites::seen).collect(Collectors.toSet()),
+            at,
+            promised.stream()
+                .collect(
+                    ImmutableMap.toImmutableMap(
+                        one -> one.node().orElseThrow(), ExclusiveWrites::seen)),
             nodes,
-            promised.stream().flatMap(answer -> answer.node().stream()).toList(),
             newest.node().orElseThrow(),
             rules(placement, nodes, new MajorityRule(electorate, left, Consistency.STRONG)),
             promised.stream().map(BackendAnswer::headers).toList(),
             Sets.union(keys(answers, ExclusiveWrites::promises), left).size() == members.size());
     Fence fence = newestFence(promises.told);
-    boolean isUnanimous = promises.states.size() == 1 && promises.hasHeardAll;
+    boolean isUnanimous = Set.copyOf(promises.stateOf.values()).size() == 1 && promises.hasHeardAll;
     Predicate<BackendAnswer> supports =
         answer ->
             promises(answer)
@@ -266,7 +284,7 @@ public final class ExclusiveWrites {
 
   private static Fence newestFence(List<Headers> told) {
     return told.stream()
-        .flatMap(headers -> Fence.in(headers).stream())
+        .flatMap(headers -> Fence.in(headers::get).stream())
         .max(Comparator.comparing(Fence::at))
         .orElse(Fence.NONE);
   }
@@ -346,7 +364,7 @@ public final class ExclusiveWrites {
     Promises promises = claim.promises;
     AllAnswers devices = new AllAnswers(client, promises.placement.members(), claimed(request));
     List<BackendAnswer> answers =
-        devices.from(promises.promisers, until(heard -> isTaken(claim, heard)));
+        devices.from(promises.promisers(), until(heard -> isTaken(claim, heard)));
     if (!isTaken(claim, answers)) {
       if (answers.stream().anyMatch(answer -> answer.status() == 403)) {
         return Outcome.FORBIDDEN;
@@ -354,7 +372,7 @@ public final class ExclusiveWrites {
       if (FullDevices.among(answers).ruleOut(promises.placement.electorate())) {
         return Outcome.FULL;
       }
-      return answers.stream().allMatch(answer -> answer.status() == 409 && !tookIt(claim, answer))
+      return answers.stream().allMatch(answer -> answer.status() == 409 && !hasIt(claim, answer))
           ? Outcome.REFUSED
           : Outcome.UNKNOWN;
     }
@@ -380,12 +398,18 @@ public final class ExclusiveWrites {
     };
   }
 
+  /// Whether every later claim of this device finds the change. A replica can bring it after a
+  /// rival's claim, so a refusal counts only if the device had the change when it promised.
+  private static boolean tookIt(Claim claim, BackendAnswer answer) {
+    return answer.status() == 409
+        ? answer.node().map(claim.promises.stateOf::get).equals(Optional.of(claim.at))
+        : answer.isSuccess() || (answer.status() == 404 && hasIt(claim, answer));
+  }
+
   /// A device may have the change although its answer is no success: if the connection broke, the
   /// request may have been sent twice, and there may have been nothing to delete.
-  private static boolean tookIt(Claim claim, BackendAnswer answer) {
-    return answer.isSuccess()
-        || ((answer.status() == 409 || answer.status() == 404)
-            && clock(answer, BackendHeaders.STORED_TIMESTAMP).equals(claim.at));
+  private static boolean hasIt(Claim claim, BackendAnswer answer) {
+    return clock(answer, BackendHeaders.STORED_TIMESTAMP).equals(claim.at);
   }
 
   /// Sends a decision to all primaries, and to no handoffs.

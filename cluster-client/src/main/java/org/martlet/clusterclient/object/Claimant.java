@@ -35,7 +35,7 @@ public final class Claimant {
     return ask(placement, command, at);
   }
 
-  /// Keeps clients from reading a write that only a silent primary has: see [Fence].
+  /// Keeps clients from reading a write that the claim has not seen: see [Fence].
   ///
   /// @return false if the claim must be repeated
   boolean fence(Placement placement, Claim claim) throws InterruptedException, Refusal {

@@ -1,6 +1,7 @@
 package org.martlet.clusterclient.object;
 
 import com.google.common.util.concurrent.Striped;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -184,20 +185,30 @@ public final class ExclusiveWriter {
 
     private Optional<T> decide(Placement placement, Claim claim)
         throws InterruptedException, Refusal {
-      if (known.isEmpty()) {
-        if (!mayReplace(claim)) {
-          return Optional.empty();
-        }
-      } else if (!known.contains(claim.seen())) {
+      if (!known.isEmpty() && !known.contains(claim.seen())) {
         // The change may have been stored and replaced since, or may still appear.
         throw Refusal.unavailable("the name has changed after a write with an unknown outcome");
       }
-      boolean fences = replaces && claim.needsFence();
+      boolean mayHaveVersion = !known.isEmpty() && target.keepsVersions();
+      boolean completes = mayHaveVersion && claim.seen().equals(Collections.max(known));
+      if (mayHaveVersion && !completes) {
+        // Another clock would be a second version, unless the first one is certainly nowhere.
+        if (!claim.rulesOutOthers()) {
+          return Optional.empty();
+        }
+        known.clear();
+      }
+      // A rival that has not seen the version has left a fence, which it may yet withdraw.
+      if ((completes && claim.earlierFence().excludes(claim.seen()))
+          || (known.isEmpty() && !mayReplace(claim))) {
+        return Optional.empty();
+      }
+      boolean fences = replaces && !completes && claim.needsFence();
       if (fences && !claimant.fence(placement, claim)) {
         claimant.withdrawFence(placement, claim);
         return Optional.empty();
       }
-      Sent<T> sent = change.send(claim);
+      Sent<T> sent = change.send(completes ? claim.completing() : claim);
       if (fences && sent.outcome == Outcome.REFUSED) {
         claimant.withdrawFence(placement, claim);
       }
@@ -215,7 +226,7 @@ public final class ExclusiveWriter {
           throw Refusal.unavailable("the write has an unknown outcome, and cannot be repeated");
         }
         known.add(claim.seen());
-        known.add(claim.at());
+        known.add(completes ? claim.seen() : claim.at());
       } else if (!repeatable) {
         throw new Refusal(Reason.RIVAL);
       }

@@ -170,30 +170,40 @@ public final class PlainWriter {
 
     /// Sends it whole.
     public BackendAnswer send(Supplier<Body> body) throws InterruptedException {
-      // Only a claim can show that a version needs a second id.
-      Conflicts overtaken =
-          change.command().addsVersion() ? Conflicts.OVERTAKEN_VERSION : Conflicts.OVERTAKEN;
-      Attempt attempt = attempt(body, Optional.empty(), overtaken);
+      Attempt attempt = attempt(body, Optional.empty());
+      for (int round = 1; round < rounds() && needsAnotherId(attempt); round++) {
+        if (attempt.isOpen()) {
+          raise(attempt.promised());
+        } else {
+          clocks.ask(placement, question(), true).ifPresent(this::raise);
+        }
+        attempt = attempt(body, Optional.empty());
+      }
       return attempt.isOpen() ? new Completion(attempt, body).run() : attempt.answer();
+    }
+
+    private boolean needsAnotherId(Attempt last) {
+      return hasFixedId() && last.isNowhere() && (last.isOpen() || change.isTentative());
+    }
+
+    /// Whether its clock is the id of a version, and must stay unless all devices refuse it. With
+    /// more than one replica, a version is tentative only if it goes on without a majority.
+    private boolean hasFixedId() {
+      return change.command().addsVersion() && (!change.isTentative() || placement.replicas() == 1);
     }
 
     private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier)
         throws InterruptedException {
-      return attempt(body, earlier, Conflicts.OVERTAKEN);
-    }
-
-    private Attempt attempt(Supplier<Body> body, Optional<Attempt> earlier, Conflicts overtaken)
-        throws InterruptedException {
       announce();
-      return cluster.attempt(
-          placement, request().withBody(body), rules(overtaken), this::outbid, earlier);
+      WriteRules rules = rules(hasFixedId() ? 1 : rounds());
+      return cluster.attempt(placement, request().withBody(body), rules, this::outbid, earlier);
     }
 
     /// Prepares to send its body piece by piece. The caller must close the result.
     public UploadFanout upload(UploadFanout.UploadLimits limits) throws InterruptedException {
       announce();
       return cluster.uploadToCompletion(
-          placement, request(), rules(Conflicts.OVERTAKEN), this::outbid, limits);
+          placement, request(), rules(rounds()), this::outbid, limits);
     }
 
     private void announce() throws InterruptedException {
@@ -243,8 +253,7 @@ public final class PlainWriter {
       return request().headers();
     }
 
-    /// @param overtaken what a conflict means unless the change is tentative
-    private WriteRules rules(Conflicts overtaken) {
+    private WriteRules rules(int mostRounds) {
       boolean isCoded =
           change.command() instanceof DeviceCommand.Put put
               && put.attributes().contains(Attributes.CODED);
@@ -253,14 +262,14 @@ public final class PlainWriter {
           isCoded || isCopy || ForeignClock.is(at())
               ? new MajorityRule(placement.electorate(), Consistency.STRONG)
               : cluster.majority(placement, target.policy()),
-          change.isTentative() ? Conflicts.OUTBID : overtaken,
+          change.isTentative() ? Conflicts.OUTBID : Conflicts.OVERTAKEN,
           switch (done()) {
             case 201 -> Missing.ANSWER;
             case 202 -> Missing.ASK_ANOTHER;
             default -> Missing.COUNTS_AS_DONE;
           },
           done(),
-          rounds());
+          mostRounds);
     }
 
     /// Completes a change that a promise has kept from a majority, while a client may yet read it.
@@ -283,7 +292,7 @@ public final class PlainWriter {
         boolean mayEnd = true;
         for (int i = 0; i < CLAIMS && mayEnd && last.isOpen(); i++) {
           Optional<Claim> claim = claim();
-          mayEnd = claim.isEmpty() || goOn(claim.get());
+          mayEnd = claim.isEmpty() || (hasFixedId() ? keepId(claim.get()) : goOn(claim.get()));
         }
         if (last.isOpen()) {
           return BackendAnswer.withoutBody(503, null);
@@ -303,18 +312,35 @@ public final class PlainWriter {
         }
       }
 
-      /// Another clock would make a second version. The first one is safe once a majority has it: a
-      /// conditional write that has not seen it would have left a fence.
-      private void keepClock(Claim claim) throws InterruptedException {
-        if (claim.isSettled()) {
+      /// Goes on with a version, which another clock would store twice. It is safe once a majority
+      /// has it or something later, unless a conditional write may have replaced it unseen.
+      ///
+      /// @return false if another claim would tell no more
+      private boolean keepId(Claim claim) throws InterruptedException {
+        boolean isNewest = claim.seen().equals(at());
+        if (isNewest) {
+          found.add(at());
+        } else if (found.isEmpty() && last.isNowhere()) {
+          change = change.withClock(claim.at()).withTentative(false);
+          last = attempt(body, Optional.empty());
+          return true;
+        }
+        boolean isSafe =
+            isNewest
+                ? claim.isSettled() && !claim.earlierFence().excludes(at())
+                : (last.isOnPrimary() && claim.hasPassed(at())) || claim.showsPlainWriteAfter(at());
+        if (isSafe && !change.isTentative()) {
           // The devices tell the row for the listing.
-          change = change.withTentative(false).withHeedsPromises(false);
-          last = attempt(body, Optional.of(last.perhapsRead()));
-        } else {
+          change = change.withHeedsPromises(false);
+        } else if (!claim.isSettled()) {
           cluster
               .exclusiveWrites()
               .writeBack(claim, target.request(ExclusiveWriter.LOOK.at(claim.at())));
+          return true;
         }
+        // A device that was slow tells now whether it has the version.
+        last = attempt(body, Optional.of(last));
+        return last.isNowhere();
       }
 
       /// @return false if another claim would tell no more
@@ -323,10 +349,6 @@ public final class PlainWriter {
         Timestamp seen = claim.seen();
         if (seen.equals(sent)) {
           found.add(seen);
-          if (change.command().addsVersion() && !claim.earlierFence().overtakes(sent)) {
-            keepClock(claim);
-            return true;
-          }
         }
         if (found.contains(seen) || (found.isEmpty() ? sent : found.first()).isAfter(seen)) {
           // Nothing has come after it, and the promise lets nothing in before its new clock.
@@ -335,9 +357,7 @@ public final class PlainWriter {
               attempt(body, found.isEmpty() ? Optional.empty() : Optional.of(last.perhapsRead()));
           return true;
         }
-        boolean isOlderVersion =
-            change.command().addsVersion() && last.isOnPrimary() && claim.hasPassed(sent);
-        if (!change.isTentative() && (isOlderVersion || claim.showsPlainWriteAfter(sent))) {
+        if (!change.isTentative() && claim.showsPlainWriteAfter(sent)) {
           // It counts as overtaken. The devices still tell the row for the listing.
           change = change.withHeedsPromises(false);
         } else if (!found.isEmpty()) {

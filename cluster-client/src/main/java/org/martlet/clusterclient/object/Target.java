@@ -20,6 +20,11 @@ public interface Target {
     return Timestamp.ZERO;
   }
 
+  /// Whether each write or deletion adds a version, whose id is the clock of that change.
+  default boolean keepsVersions() {
+    return false;
+  }
+
   /// A request without a body for the devices.
   BackendRequest request(DeviceChange change);
 }

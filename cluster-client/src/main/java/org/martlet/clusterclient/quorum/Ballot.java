@@ -36,9 +36,7 @@ final class Ballot<S> implements Slots {
     this.asked = asked;
     this.copies = rules.durability().replicas();
     this.slots = new ArrayList<>(Collections.nCopies(copies, asked));
-    this.isAboveMajority =
-        rules.conflicts() == Conflicts.OVERTAKEN
-            || rules.conflicts() == Conflicts.OVERTAKEN_VERSION;
+    this.isAboveMajority = rules.conflicts() == Conflicts.OVERTAKEN;
   }
 
   @Override

@@ -126,10 +126,7 @@ public final class WriteDecision {
       return ballot.isInGrace() ? List.of() : List.of(ballot.beginGrace());
     }
     Optional<Timestamp> newest = ballot.toOutbid();
-    if (newest.isPresent()
-        && rules.conflicts() != Conflicts.OVERTAKEN_VERSION
-        && isHeard()
-        && !mayHaveHeld(Set.of(Past.NEVER_HELD))) {
+    if (newest.isPresent() && isHeard() && !mayHaveHeld(Set.of(Past.NEVER_HELD))) {
       return repeat(newest.get(), true);
     }
     if (isKeptOut()) {

@@ -24,10 +24,7 @@ public record WriteRules(
     OUTBID,
     /// The clock is above all that a majority had when the change began. So the device has a
     /// concurrent write, which comes after this one: the device counts.
-    OVERTAKEN,
-    /// The same for a change whose clock is the id of a version. If a primary has it, it is not
-    /// sent again with another clock, although nobody can have read it.
-    OVERTAKEN_VERSION
+    OVERTAKEN
   }
 
   /// What it means if a device has nothing.

@@ -103,10 +103,12 @@ public final class FakeDevice {
 
   private Response promise(Request request, String path) {
     Timestamp before = promises.getOrDefault(path, Timestamp.ZERO);
-    if (!clock(request).isAfter(before)) {
-      return Response.empty(409, Headers.of(BackendHeaders.STORED_TIMESTAMP, before.internal()));
+    if (!request.headers().contains(BackendHeaders.FENCE)) {
+      if (!clock(request).isAfter(before)) {
+        return Response.empty(409, Headers.of(BackendHeaders.STORED_TIMESTAMP, before.internal()));
+      }
+      promises.put(path, clock(request));
     }
-    promises.put(path, clock(request));
     Headers shown = Headers.of(BackendHeaders.DATA_TIMESTAMP, current(path).internal());
     kept(path).map(kept -> kept.headers().get("ETag")).ifPresent(etag -> shown.set("ETag", etag));
     return Response.empty(202, shown);

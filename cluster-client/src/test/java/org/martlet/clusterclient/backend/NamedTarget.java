@@ -7,7 +7,11 @@ import org.martlet.common.protocol.DeviceChange;
 import org.martlet.common.protocol.LockableVersion;
 
 /// An object of policy 0 whose changes leave the listings alone.
-public record NamedTarget(ObjectPath path) implements Target {
+public record NamedTarget(ObjectPath path, boolean keepsVersions) implements Target {
+  public NamedTarget(ObjectPath path) {
+    this(path, false);
+  }
+
   @Override
   public int policy() {
     return 0;

@@ -1,5 +1,6 @@
 package org.martlet.clusterclient.backend;
 
+import com.google.common.collect.Sets;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +47,9 @@ final class RegisterDevice {
 
   /// The changes that other devices have brought.
   private final Set<Merged> merged = new HashSet<>();
+
+  /// The versions that proxies have stored here. A real device keeps them behind later ones.
+  private final Set<Merged> versions = new HashSet<>();
 
   private final LongSupplier nanos;
   private long started;
@@ -98,8 +102,8 @@ final class RegisterDevice {
     Fence fence =
         fences.getOrDefault(name(request), new StoredFence(Timestamp.ZERO, Fence.NONE)).fence();
     if (request.headers().contains(BackendHeaders.CLAIM)) {
-      response.headers().set(BackendHeaders.FENCE, fence.text());
-    } else if (state(name(request)).isRecord() && fence.overtakes(state(name(request)).at())) {
+      fence.fields().forEach(response.headers()::set);
+    } else if (state(name(request)).isRecord() && fence.excludes(state(name(request)).at())) {
       response.headers().set(BackendHeaders.FENCED, "true");
     }
     standing.write(response.headers());
@@ -158,7 +162,7 @@ final class RegisterDevice {
       return Optional.of(Response.empty(503));
     }
     if (change.isClaimed()
-        && !(old.promised().equals(change.at()) && change.claimed().contains(old.at()))) {
+        && !(old.promised().equals(change.promise()) && change.claimed().contains(old.at()))) {
       return Optional.of(Response.empty(409));
     }
     if (change.command() instanceof Post && old.content().isEmpty()) {
@@ -202,6 +206,9 @@ final class RegisterDevice {
       keep(name, new StoredFence(at, claim.fence().get()));
     }
     states.put(name, old.merge(wanted));
+    if (change.command().addsVersion()) {
+      versions.add(new Merged(name, wanted.clocks()));
+    }
     return switch (change.command()) {
       case Claim claim -> promise(old, standing);
       case Put put -> stored(201, state(name).newest());
@@ -223,7 +230,8 @@ final class RegisterDevice {
   }
 
   private Response withPast(Response refusal, ObjectHash name, RecordClocks change) {
-    if (state(name).clocks().equals(change) || merged.contains(new Merged(name, change))) {
+    if (state(name).clocks().equals(change)
+        || Sets.union(merged, versions).contains(new Merged(name, change))) {
       refusal.headers().set(BackendHeaders.HELD, "true");
     } else if (!refusal.headers().contains(BackendHeaders.PROMISED)
         || state(name).at().isAfter(change.data().timestamp())) {

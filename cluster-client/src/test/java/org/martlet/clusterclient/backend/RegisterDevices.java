@@ -1,11 +1,15 @@
 package org.martlet.clusterclient.backend;
 
 import com.google.common.base.Ticker;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +20,7 @@ import java.util.function.LongSupplier;
 import org.martlet.clusterclient.quorum.WriteQuorum;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Endpoint;
+import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpClient;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Request;
@@ -25,6 +30,7 @@ import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.Standing;
@@ -59,6 +65,7 @@ public final class RegisterDevices implements HttpClient {
   private final LongSupplier nanos;
   private final Map<String, RegisterDevice> devices = new TreeMap<>();
   private final List<Runnable> late = new ArrayList<>();
+  private final SetMultimap<String, String> versions = HashMultimap.create();
   private final RingHolder devicesRing;
   private int[] primaries = {0, 1, 2};
   private int version = 1;
@@ -372,7 +379,19 @@ public final class RegisterDevices implements HttpClient {
 
   /// What a device answers if the request arrives now.
   public synchronized Response answer(String name, Request request, byte[] body) {
-    return devices.get(name).answer(request, body, standing(name));
+    Response response = devices.get(name).answer(request, body, standing(name));
+    Headers headers = request.headers();
+    if (List.of("PUT", "DELETE").contains(request.method())
+        && "true".equals(headers.get(BackendHeaders.VERSIONED))
+        && List.of(201, 204, 404).contains(response.status())) {
+      versions.put(headers.get(BackendHeaders.TRANSACTION), headers.get(BackendHeaders.TIMESTAMP));
+    }
+    return response;
+  }
+
+  /// The requests that have added more than one version, with the ids of these versions.
+  public synchronized Map<String, Collection<String>> storedTwice() {
+    return Maps.filterValues(versions.asMap(), ids -> ids.size() > 1);
   }
 
   /// What a device answers to the head of an upload; empty means consent.

@@ -123,7 +123,8 @@ class UnlistedWritesTest {
 
   @Test
   void aConditionalWriteIsNeitherAcknowledgedNorSentAgain() {
-    answer(new Trick.Answer(202, new Headers()), new Trick.Answer(204, withRow));
+    Trick promise = new Trick.Answer(202, new Headers());
+    answer(promise, promise, new Trick.Answer(204, withRow));
     ExclusiveWriter writer = new ExclusiveWriter(cluster, timestamps, attempt -> {});
     ExclusiveWriter.Change<String> change =
         claim ->
@@ -133,6 +134,10 @@ class UnlistedWritesTest {
     assertThatThrownBy(() -> writer.run(OBJECT, current -> Optional.empty(), true, change))
         .isInstanceOf(Refusal.class);
     assertRefusedOnce();
-    assertThat(fake.primaries("a", "c", "o").getFirst().methods()).containsOnlyOnce("POST");
+    assertThat(fake.primaries("a", "c", "o").getFirst().methods())
+        .as("the claim, its fence and the change")
+        .startsWith("POST", "POST", "DELETE")
+        .filteredOn(List.of("POST", "DELETE")::contains)
+        .hasSize(3);
   }
 }

@@ -317,6 +317,9 @@ public final class BackendHeaders {
   /// With a `look`: the [Fence] to store first. In the 202 to a [#CLAIM]: the one that is stored.
   public static final String FENCE = "X-Backend-Fence";
 
+  /// Beside [#FENCE]: see [Fence#missedAt]. If it is absent, that is the clock of the fence.
+  public static final String FENCE_MISSED = "X-Backend-Fence-Missed";
+
   /// `true` in the response to a read: the device's [Fence] excludes the state that it shows.
   public static final String FENCED = "X-Backend-Fenced";
 

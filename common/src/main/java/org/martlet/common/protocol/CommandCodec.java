@@ -165,7 +165,7 @@ public final class CommandCodec {
         write(claim.version(), to);
         flag(BackendHeaders.BYPASS, claim.bypass(), to);
         to.add(BackendHeaders.CLAIM, claim.promises() ? TRUE : "look");
-        claim.fence().ifPresent(fence -> to.add(BackendHeaders.FENCE, fence.text()));
+        claim.fence().ifPresent(fence -> fence.fields().forEach(to::add));
       }
       case Decide decide -> {
         write(decide.registers(), to);
@@ -332,7 +332,7 @@ public final class CommandCodec {
 
   private static Optional<Fence> fence(Headers from) {
     try {
-      return Fence.in(from);
+      return Fence.in(from::get);
     } catch (IllegalArgumentException e) {
       throw new Refused(400, BackendHeaders.FENCE + " must be two or more timestamps");
     }

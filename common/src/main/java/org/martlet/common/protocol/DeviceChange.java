@@ -12,7 +12,7 @@ import org.martlet.common.model.Timestamp;
 /// @param at the clock of the change
 /// @param event any text; it waits on the device in a record of its own, written with the change
 /// @param claimed for the second step of an exclusive write: the data timestamps that the current
-///     object may have, zero for no object. Otherwise empty
+///     object may have, zero for no object, and the [#promise]. Otherwise empty
 /// @param ifDeleteAt the expiry that the object must have, in seconds; 0 for none. It counts for
 ///     deletions, and for any claimed change
 /// @param updatesListing whether the device reports the change to the container
@@ -50,6 +50,12 @@ public record DeviceChange(
   /// Whether this is the second step of an exclusive write.
   public boolean isClaimed() {
     return !claimed.isEmpty();
+  }
+
+  /// The clock of the claim that this change follows. It is later than that of the change if the
+  /// change completes a version which an earlier claim has left half done.
+  public Timestamp promise() {
+    return claimed.stream().reduce(at, Timestamp::max);
   }
 
   /// The same with another clock.

@@ -4,23 +4,26 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.martlet.common.http.Headers;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.model.Timestamp;
 
-/// Announces a conditional write whose claim has not heard every primary. The silent one may have
-/// a write that this one would replace without having seen it, and so no client may read that.
+/// Announces a conditional write. A handoff or a silent primary may have a failed write that this
+/// one would replace without having seen it, and so no client may read that.
 ///
-/// - Source: `docs/adr/0072-fences.md`.
+/// - Source: `docs/adr/0072-fences.md` and `docs/adr/0096-one-write-one-version.md`.
 /// - Shape as text: the clock of the write, and then those that it has seen, with commas.
 ///
 /// @param at the clock of the conditional write
 /// @param seen the data clocks that its claim has found, zero for no record
-public record Fence(Timestamp at, ImmutableSortedSet<Timestamp> seen) {
+/// @param missedAt the clock of the last conditional write whose claim has missed a primary
+public record Fence(Timestamp at, ImmutableSortedSet<Timestamp> seen, Timestamp missedAt) {
   /// Excludes nothing.
-  public static final Fence NONE = new Fence(Timestamp.ZERO, ImmutableSortedSet.of(Timestamp.ZERO));
+  public static final Fence NONE = parse("0,0");
 
   public Fence {
     if (seen.isEmpty()) {
@@ -30,39 +33,54 @@ public record Fence(Timestamp at, ImmutableSortedSet<Timestamp> seen) {
 
   /// Whether the write would replace this state unseen. A copy from another store is meant to lose
   /// against clients, whenever it arrives.
-  public boolean overtakes(Timestamp state) {
-    return at.isAfter(state) && !seen.contains(state) && !ForeignClock.is(state);
+  public boolean excludes(Timestamp state) {
+    return at.isAfter(state)
+        && state.isAfter(Timestamp.ZERO)
+        && !seen.contains(state)
+        && !ForeignClock.is(state);
   }
 
-  /// The same without older versions than those that were seen, which may become current again.
-  public boolean excludes(Timestamp state) {
-    return overtakes(state) && state.isAfter(seen.first());
+  /// Whether this write, or an earlier conditional one, may have missed a state that a primary had.
+  public boolean mayHaveMissed(Timestamp state) {
+    return missedAt.isAfter(state) && excludes(state);
   }
 
   /// The fence of a later write. This one's write may still be on its way, so a state that is
   /// excluded stays so, although the later claim has found it.
-  public Fence next(Timestamp later, Collection<Timestamp> found) {
+  public Fence next(Timestamp later, Collection<Timestamp> found, boolean hasHeardAll) {
     return new Fence(
         later,
         ImmutableSortedSet.copyOf(
-            found.stream().map(state -> excludes(state) ? seen.first() : state).toList()));
+            found.stream().map(state -> excludes(state) ? seen.first() : state).toList()),
+        hasHeardAll ? missedAt : later);
   }
 
-  /// @throws IllegalArgumentException if the field is malformed
-  public static Optional<Fence> in(Headers headers) {
-    return Optional.ofNullable(headers.get(BackendHeaders.FENCE)).map(Fence::parse);
+  /// @throws IllegalArgumentException if a field is malformed
+  public static Optional<Fence> in(Function<String, @Nullable String> fields) {
+    Optional<Timestamp> missedAt =
+        Optional.ofNullable(fields.apply(BackendHeaders.FENCE_MISSED)).map(Timestamp::parse);
+    return Optional.ofNullable(fields.apply(BackendHeaders.FENCE))
+        .map(Fence::parse)
+        .map(fence -> new Fence(fence.at, fence.seen, missedAt.orElse(fence.at)));
   }
 
+  /// Reads the fence of a claim that has missed a primary.
+  ///
   /// @throws IllegalArgumentException if the text is malformed
   public static Fence parse(String text) {
     List<Timestamp> clocks = Splitter.on(',').splitToStream(text).map(Timestamp::parse).toList();
-    return new Fence(
-        clocks.getFirst(), ImmutableSortedSet.copyOf(clocks.subList(1, clocks.size())));
+    Timestamp at = clocks.getFirst();
+    return new Fence(at, ImmutableSortedSet.copyOf(clocks.subList(1, clocks.size())), at);
   }
 
-  public String text() {
-    return Stream.concat(Stream.of(at), seen.stream())
-        .map(Timestamp::internal)
-        .collect(Collectors.joining(","));
+  /// The fields of a message or a record that [#in] reads.
+  public Map<String, String> fields() {
+    String text =
+        Stream.concat(Stream.of(at), seen.stream())
+            .map(Timestamp::internal)
+            .collect(Collectors.joining(","));
+    return missedAt.equals(at)
+        ? Map.of(BackendHeaders.FENCE, text)
+        : Map.of(BackendHeaders.FENCE, text, BackendHeaders.FENCE_MISSED, missedAt.internal());
   }
 }

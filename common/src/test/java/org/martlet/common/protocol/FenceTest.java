@@ -3,6 +3,7 @@ package org.martlet.common.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -17,15 +18,40 @@ class FenceTest {
 
   @Test
   void itExcludesWhatItsWriteWouldReplaceUnseen() {
-    assertThat(excluded(FIRST)).containsExactly(3, 5);
+    assertThat(excluded(FIRST)).containsExactly(1, 3, 5);
     assertThat(excluded(Fence.NONE)).isEmpty();
   }
 
   @Test
   void theNextOneKeepsOutWhatTheFirstHasExcluded() {
-    assertThat(excluded(FIRST.next(at(8), List.of(at(5))))).containsExactly(3, 4, 5, 6, 7);
-    assertThat(excluded(FIRST.next(at(8), List.of(at(4), at(6))))).containsExactly(5, 7);
-    assertThat(excluded(FIRST.next(at(8), List.of(at(6))))).containsExactly(7);
+    assertThat(excluded(next(5))).containsExactly(1, 3, 4, 5, 6, 7);
+    assertThat(excluded(next(1, 6))).containsExactly(1, 3, 4, 5, 7);
+    assertThat(excluded(next(4, 6))).containsExactly(1, 2, 3, 5, 7);
+    assertThat(excluded(next(6))).containsExactly(1, 2, 3, 4, 5, 7);
+  }
+
+  @Test
+  void itRemembersTheLastClaimThatHasMissedAPrimary() {
+    assertThat(next(6).mayHaveMissed(at(5))).isTrue();
+    assertThat(next(6).mayHaveMissed(at(7))).isFalse();
+    assertThat(FIRST.next(at(8), List.of(at(6)), false).mayHaveMissed(at(7))).isTrue();
+  }
+
+  @Test
+  void itsStoredFieldsKeepTheirMeaning() {
+    Map<String, String> ofAll =
+        Map.of(
+            "X-Backend-Fence", "0000000008.00000,0000000006.00000",
+            "X-Backend-Fence-Missed", "0000000006.00000");
+    assertThat(next(6).fields()).isEqualTo(ofAll);
+    assertThat(Fence.in(ofAll::get)).contains(next(6));
+    assertThat(Fence.in(Map.of("X-Backend-Fence", "6,2,4")::get).map(Fence::missedAt))
+        .contains(at(6));
+  }
+
+  /// The fence after the first, of a claim that has heard all primaries.
+  private static Fence next(int... found) {
+    return FIRST.next(at(8), IntStream.of(found).mapToObj(FenceTest::at).toList(), true);
   }
 
   @Property

@@ -248,7 +248,10 @@ class PlainWritesIT {
     Write slow = writer(4).above(Timestamp.ZERO, name, put(versioning, "slow"));
     Write deletion = writer(4).above(Timestamp.ZERO, name, new Delete(versioning));
     createExclusively(versioning, ahead(50));
-    devices.away.add(2);
+    if (versioning != Versioning.ON) {
+      // A version gets another clock only if every device has refused it.
+      devices.away.add(2);
+    }
 
     assertThat(slow.send(Body::empty).status()).isEqualTo(201);
     assertThat(shown().get("X-Object-Meta-Text")).isEqualTo("slow");
@@ -296,21 +299,10 @@ class PlainWritesIT {
     assertThat(textWithout(2)).isEqualTo("old");
   }
 
-  /// The silent primary may have the conditional write.
-  @Test
-  void aVersionThatAFenceExcludesIsSentAgainAboveIt() throws Exception {
-    Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.ON, "plain"));
-    store(List.of(1, 2), CLAIM.at(ahead(50)), fence(ahead(50), Timestamp.ZERO));
-    store(List.of(2), claimed(Versioning.ON, ahead(50)));
-    devices.away.add(2);
-    assertThat(write.send(Body::empty).status()).isEqualTo(201);
-    assertThat(textWithout(0)).isEqualTo("plain");
-  }
-
   /// The promise is that of a lock, unless it has a fence.
   @ParameterizedTest
-  @CsvSource({"false, later", "true, plain"})
-  void aVersionThatOneTookStaysBehindALaterOneUnlessThatIsFenced(boolean isFenced, String current)
+  @CsvSource({"false, 201", "true, 503"})
+  void aVersionThatOneTookStaysBehindALaterOneAndFailsIfThatIsFenced(boolean isFenced, int status)
       throws Exception {
     Write write = writer(4).above(Timestamp.ZERO, name, put(Versioning.ON, "plain"));
     Timestamp first = write.at();
@@ -320,11 +312,12 @@ class PlainWritesIT {
     }
     store(ALL, put(Versioning.ON, "later").at(ahead(50)));
 
-    assertThat(write.send(Body::empty).status()).isEqualTo(201);
+    assertThat(write.send(Body::empty).status()).isEqualTo(status);
 
-    assertThat(write.at().equals(first)).isNotEqualTo(isFenced);
-    assertThat(textWithout(0)).isEqualTo(current);
-    assertThat(head(1, BackendHeaders.OBJECT_VERSION, write.at().internal()).status())
+    assertThat(write.at()).isEqualTo(first);
+    assertThat(textWithout(0)).isEqualTo("later");
+    devices.away.clear();
+    assertThat(head(isFenced ? 0 : 1, BackendHeaders.OBJECT_VERSION, first.internal()).status())
         .isEqualTo(200);
   }
 
@@ -399,13 +392,6 @@ class PlainWritesIT {
   }
 
   @Test
-  void aClaimOfAllPrimariesNeedsNoFence() throws Exception {
-    Claim claim = claim(ahead(1));
-
-    assertThat(claim.needsFence()).isNotEqualTo(claim.isOfAll());
-  }
-
-  @Test
   void aFenceEndsWithTheVersionOfItsWrite() throws Exception {
     store(ALL, put(Versioning.ON, "old").at(ahead(1)), fence(ahead(2), Timestamp.ZERO));
     store(
@@ -465,7 +451,7 @@ class PlainWritesIT {
   }
 
   private static DeviceChange fence(Timestamp at, Timestamp seen) {
-    return DeviceCommand.Claim.storing(Fence.NONE.next(at, List.of(seen))).at(at);
+    return DeviceCommand.Claim.storing(Fence.NONE.next(at, List.of(seen), false)).at(at);
   }
 
   /// Writes with `If-None-Match: *`. All devices are back when the change is sent.

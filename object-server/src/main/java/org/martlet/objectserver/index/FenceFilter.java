@@ -3,12 +3,19 @@ package org.martlet.objectserver.index;
 import com.google.common.primitives.Longs;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.martlet.common.kv.KeyValueBatch;
+import org.martlet.common.kv.KeyValueFault;
+import org.martlet.common.model.Facet;
+import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ObjectKey;
 
-/// A counting filter of the names that have a fence, so that reads of others need no lookup.
+/// A counting filter of the names that have a pending fence, so that reads of others need no
+/// lookup. A fence is pending until the device has its write, or a later record of the name itself.
 ///
 /// - Bounds: [#SLOTS] counters, and nearly always none.
 /// - Threads: as [ObjectIndex].
@@ -42,12 +49,42 @@ public final class FenceFilter {
     private final KeyValueBatch batch;
     private final Map<Integer, Long> changed = new HashMap<>();
 
+    /// The names whose fence may have become pending, or ceased to be.
+    private final Set<ObjectKey> touched = new HashSet<>();
+
     Changes(KeyValueBatch batch) {
       this.batch = batch;
     }
 
-    void account(ObjectKey fence, int sign) {
-      int slot = slot(fence);
+    /// A write can only end a fence, so it costs no lookup unless the filter has its name.
+    void replace(ObjectKey key, @Nullable IndexEntry before, IndexEntry after) {
+      if (key.isFence() || mayContain(key) || data(before).isAfter(data(after))) {
+        touched.add(key.own());
+      }
+    }
+
+    void write(CurrentVersion.Entries before, CurrentVersion.Entries after) throws KeyValueFault {
+      for (ObjectKey own : touched) {
+        boolean isPending = isPending(own, after);
+        if (isPending != isPending(own, before)) {
+          account(slot(own), isPending ? 1 : -1);
+        }
+      }
+    }
+
+    private static boolean isPending(ObjectKey own, CurrentVersion.Entries entries)
+        throws KeyValueFault {
+      Timestamp at = data(entries.get(own.fence()));
+      return at.isAfter(Timestamp.ZERO)
+          && at.isAfter(data(entries.get(own)))
+          && data(entries.get(own.with(Facet.VERSION, at))).equals(Timestamp.ZERO);
+    }
+
+    private static Timestamp data(@Nullable IndexEntry entry) {
+      return entry == null || entry.clocks() == null ? Timestamp.ZERO : entry.clocks().data();
+    }
+
+    private void account(int slot, int sign) {
       // An earlier release has not counted the fences that replication brought it.
       long count = Math.max(0, changed.getOrDefault(slot, counts.getOrDefault(slot, 0L)) + sign);
       changed.put(slot, count);

@@ -143,6 +143,7 @@ public final class IndexChange {
     setMarks(key, after);
     names.touch(key);
     tombstones.replace(key, before, after);
+    fences.replace(key, before, after);
     moveExpiry(key, before == null ? 0 : before.deleteAt(), after.deleteAt());
     moveBlob(key, before == null ? BodyLocation.NONE : before.body(), after.body());
   }
@@ -166,9 +167,6 @@ public final class IndexChange {
     VolumeUse.of(entry, (use, bytes) -> uses.merge(use, sign * bytes, Long::sum));
     if (entry.isLoss()) {
       losses.account(key, sign);
-    }
-    if (entry.clocks() != null && key.isFence()) {
-      fences.account(key, sign);
     }
     if (entry.clocks() != null && key.isFragment()) {
       fragments.account(key, entry.clocks(), sign);
@@ -292,6 +290,7 @@ public final class IndexChange {
         (key, entry) -> batch.put(Keys.OBJECTS, Keys.object(key), EntryCodec.encode(entry)));
     removed.forEach(key -> batch.delete(Keys.OBJECTS, Keys.object(key)));
     names.write(batch);
+    fences.write(index::get, this::get);
     fragments.writeSums(store);
     for (Map.Entry<LeafName, Digest> change : leaves.entrySet()) {
       change.setValue(putLeaf(change.getKey(), change.getValue()));

@@ -108,7 +108,7 @@ public interface DeviceStore extends AutoCloseable {
   /// ask. Empty says nothing: [#lookup] knows.
   Optional<ObjectClocks> peek(ObjectKey own);
 
-  /// False for most names without a [fence][ObjectKey#fence]; never blocks.
+  /// False for most names without a [fence][ObjectKey#fence] whose write is pending; never blocks.
   boolean mayHaveFence(ObjectKey name);
 
   /// Whether the record was found damaged, and nothing has replaced it.

@@ -167,6 +167,11 @@ record ObjectTarget(
   }
 
   @Override
+  public boolean keepsVersions() {
+    return versioning == Versioning.ON;
+  }
+
+  @Override
   public BackendRequest request(DeviceChange change) {
     BackendRequest request =
         BackendRequest.of(

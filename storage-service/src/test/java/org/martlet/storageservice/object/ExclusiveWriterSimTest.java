@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.Interleaving;
 import org.martlet.clusterclient.backend.RegisterDevices;
@@ -65,10 +67,12 @@ class ExclusiveWriterSimTest {
   private final Map<String, Integer> refused = new HashMap<>();
 
   private int moments;
+  private Versioning versioning = Versioning.NEVER;
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 5, 20})
-  void allThatSucceededLieOnOneChain(int faultsInHundred) throws Exception {
+  @CsvSource({"0, NEVER", "5, NEVER", "20, NEVER", "0, ON", "5, ON"})
+  void allThatSucceededLieOnOneChain(int faultsInHundred, Versioning kept) throws Exception {
+    versioning = kept;
     long[] seeds = Seeds.from(1, 10, 40);
     int successes = 0;
     for (long seed : seeds) {
@@ -83,24 +87,37 @@ class ExclusiveWriterSimTest {
 
   /// The others have one vote each, which rivals can split.
   @ParameterizedTest
-  @ValueSource(ints = {2, 3, 4})
-  void aFewRivalsAllGetAnAnswerWhileOnePrimaryIsAway(int rivals) throws Exception {
+  @CsvSource({"2, NEVER", "3, NEVER", "4, NEVER", "2, ON", "4, ON"})
+  void aFewRivalsAllGetAnAnswerWhileOnePrimaryIsAway(int rivals, Versioning kept) throws Exception {
+    versioning = kept;
+    assertAllAreAnswered(rivals, RegisterDevices::takeOneAway);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NEVER", "ON"})
+  void manyRivalsAllGetAnAnswerInAHealthyCluster(Versioning kept) throws Exception {
+    versioning = kept;
+    assertAllAreAnswered(PROXIES, devices -> {});
+  }
+
+  private void assertAllAreAnswered(int rivals, Consumer<RegisterDevices> fault) throws Exception {
     long[] seeds = Seeds.from(1, 5, 20);
     long unanswered = 0;
     for (long seed : seeds) {
       writes.clear();
       done.clear();
       refused.clear();
-      compete(seed, rivals);
+      compete(seed, rivals, fault);
       unanswered += writes.size() - done.size() - refused.size();
     }
     assertThat(unanswered).as("503s among %d writes", seeds.length * rivals * WRITES).isZero();
   }
 
-  private void compete(long seed, int rivals) throws InterruptedException {
+  private void compete(long seed, int rivals, Consumer<RegisterDevices> fault)
+      throws InterruptedException {
     Interleaving interleaving = new Interleaving(seed);
     RegisterDevices devices = new RegisterDevices(seed, 0, interleaving::step);
-    devices.takeOneAway();
+    fault.accept(devices);
     List<Runnable> writers = new ArrayList<>();
     for (int proxy = 0; proxy < rivals; proxy++) {
       StorageCluster cluster = devices.cluster(devices.holder());
@@ -113,6 +130,7 @@ class ExclusiveWriterSimTest {
     }
     interleaving.run(writers);
     check(devices.end(List.of()), "seed " + seed);
+    assertThat(devices.storedTwice()).as("seed %d", seed).isEmpty();
   }
 
   /// It may be lost with that device, and then nothing was there.
@@ -131,11 +149,11 @@ class ExclusiveWriterSimTest {
         .doesNotThrowAnyException();
   }
 
-  private static void put(
+  private void put(
       StorageCluster cluster, ExclusiveWriter writer, String content, WriteCondition condition)
       throws InterruptedException {
     ObjectTarget target =
-        new ObjectTarget(ObjectPath.object("a", "c", "o"), 0, content, false, Versioning.NEVER);
+        new ObjectTarget(ObjectPath.object("a", "c", "o"), 0, content, false, versioning);
     byte[] body = content.getBytes(StandardCharsets.UTF_8);
     try {
       writer.run(
@@ -145,7 +163,7 @@ class ExclusiveWriterSimTest {
           claim -> {
             Put command =
                 new Put(
-                    Versioning.NEVER,
+                    versioning,
                     Optional.empty(),
                     new Headers(),
                     Map.of(),
@@ -184,6 +202,7 @@ class ExclusiveWriterSimTest {
     }
     interleaving.run(writers);
     check(devices.end(rings), "seed " + seed);
+    assertThat(devices.storedTwice()).as("seed %d", seed).isEmpty();
   }
 
   private void write(

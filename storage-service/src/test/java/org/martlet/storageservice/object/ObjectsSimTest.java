@@ -193,6 +193,67 @@ class ObjectsSimTest {
     assertIsFound(1, seed -> behindCuts(seed, false));
   }
 
+  @Test
+  void failedWritesThatHandoffsDeliverAreLinearizable() throws InterruptedException {
+    for (long seed : Seeds.from(1, 10, 200)) {
+      assertThat(withHandoffs(seed).run().history.violations()).as("-Dsim.seed=%d", seed).isEmpty();
+    }
+  }
+
+  /// Half of the plain writes reach only a handoff, which delivers them while a conditional write
+  /// is on its way. That one then reaches a single primary, and its proxy is cut off.
+  private static SimulatedClients withHandoffs(long seed) {
+    Random random = new Random(seed);
+    Map<String, Boolean> isCutOff = new HashMap<>();
+    Set<String> ended = new HashSet<>();
+    Map<String, List<Runnable>> deliveries = new HashMap<>();
+    Function<RegisterDevices, Answers> handoff =
+        devices ->
+            (device, request, body) -> {
+              Headers headers = request.headers();
+              if (headers.contains(BackendHeaders.HEEDS_PROMISES)
+                  && isCutOff.computeIfAbsent(id(request), any -> random.nextBoolean())) {
+                headers.remove(BackendHeaders.HEEDS_PROMISES);
+                headers.remove(BackendHeaders.TENTATIVE);
+                deliveries
+                    .computeIfAbsent(device + request.rawPath(), any -> new ArrayList<>())
+                    .add(() -> devices.answer(device, request, body));
+                return Response.empty(503);
+              }
+              boolean isChange = headers.contains(BackendHeaders.CLAIMED);
+              if (isChange
+                  && deliveries.containsKey(device + request.rawPath())
+                  && !device.equals("d0")) {
+                deliveries.remove(device + request.rawPath()).forEach(Runnable::run);
+                ended.add(id(request));
+              }
+              if (!isChange && ended.contains(id(request))) {
+                return Response.empty(503);
+              }
+              return devices.answer(device, request, body);
+            };
+    return new SimulatedClients(seed, Weather.CALM, handoff).mixingWrites();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noWriteIsStoredAsTwoVersions(Weather weather) throws InterruptedException {
+    int plain = 0;
+    int unavailable = 0;
+    for (long seed : Seeds.from(1, 10, 100)) {
+      SimulatedClients clients =
+          new SimulatedClients(seed, weather, all -> all::answer)
+              .mixingWrites()
+              .keepingVersions()
+              .run();
+      assertThat(clients.history.violations()).as("-Dsim.seed=%d", seed).isEmpty();
+      assertThat(clients.devices.storedTwice()).as("-Dsim.seed=%d", seed).isEmpty();
+      plain += clients.plain;
+      unavailable += clients.unavailable.size();
+    }
+    assertThat(unavailable).isLessThanOrEqualTo(plain / (weather == Weather.STORM ? 2 : 25));
+  }
+
   /// Most requests miss one primary, and the changes of half of them reach only one.
   private static SimulatedClients behindCuts(long seed, boolean storesFences) {
     Random random = new Random(seed);

@@ -34,6 +34,7 @@ final class SimulatedClients {
   private static final String EXCLUSIVE = "o1";
 
   final History history;
+  final RegisterDevices devices;
 
   /// The requests without a condition that were sent, and those of them that got 503.
   int plain;
@@ -57,6 +58,7 @@ final class SimulatedClients {
 
   private int requests;
   private boolean mixesWrites;
+  private Versioning versioning = Versioning.NEVER;
 
   /// @param answers what the devices answer, truly or not
   SimulatedClients(long seed, Weather weather, Function<RegisterDevices, Answers> answers) {
@@ -67,7 +69,7 @@ final class SimulatedClients {
     this.longestRestMicros = oneOf(1_000, 10_000, 50_000);
     this.skewMillis = oneOf(1, 20, 5_000);
     this.hasManyProxies = weather != Weather.ONE_AWAY && random.nextBoolean();
-    RegisterDevices devices = new RegisterDevices(seed, time);
+    this.devices = new RegisterDevices(seed, time);
     int lost = weather == Weather.STORM ? oneOf(0, 2, 8) : 0;
     this.network = new SimulatedNetwork(time, random, devices, answers.apply(devices), lost);
     this.faults = new SimulatedFaults(weather, time, random, devices, network, rings);
@@ -89,6 +91,12 @@ final class SimulatedClients {
   /// Conditional writes race with plain ones.
   SimulatedClients mixingWrites() {
     mixesWrites = true;
+    return this;
+  }
+
+  /// Each write adds a version. The devices keep only the newest, so nobody changes a note.
+  SimulatedClients keepingVersions() {
+    versioning = Versioning.ON;
     return this;
   }
 
@@ -130,8 +138,7 @@ final class SimulatedClients {
     Request(int number) {
       this.proxy = proxies.get(number);
       this.who = id + " via proxy " + number;
-      this.target =
-          new ObjectTarget(ObjectPath.object("a", "c", name), 0, id, false, Versioning.NEVER);
+      this.target = new ObjectTarget(ObjectPath.object("a", "c", name), 0, id, false, versioning);
     }
 
     void send() throws InterruptedException {
@@ -152,7 +159,7 @@ final class SimulatedClients {
             () -> proxy.put(target, content, Optional.empty()),
             history.write(who, name, content),
             history.write(who, note, content));
-      } else if (dice < 18) {
+      } else if (dice < 18 || target.keepsVersions()) {
         change(
             "DELETE",
             () -> proxy.delete(target, Optional.empty()),

@@ -59,10 +59,11 @@ final class ClaimHandler {
   }
 
   /// Looks after the fence is stored, so that the proxy learns of all that was shown before it.
+  /// A conditional deletion needs a fence, too, so that may take as much space as its promise.
   private CompletableFuture<Response> fence(ChangeCall call, Claim look, Fence fence) {
     return call.device()
         .store()
-        .submit(Fences.storing(call, fence), SpaceUse.METADATA)
+        .submit(Fences.storing(call, fence), SpaceUse.MARKER)
         .thenCompose(
             outcome ->
                 switch (outcome) {
@@ -80,15 +81,12 @@ final class ClaimHandler {
 
   /// Reads the fence after the promise, which keeps all older ones out.
   private static CompletableFuture<Response> withFence(ChangeCall call, Response answer) {
-    if (!call.device().store().mayHaveFence(call.key())) {
-      return CompletableFuture.completedFuture(answer);
-    }
     return call.device()
         .lane()
         .resume(
             () -> {
               Fences.of(call.object())
-                  .ifPresent(fence -> answer.headers().set(BackendHeaders.FENCE, fence.text()));
+                  .ifPresent(fence -> fence.fields().forEach(answer.headers()::set));
               return answer;
             });
   }

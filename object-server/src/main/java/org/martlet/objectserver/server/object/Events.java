@@ -81,7 +81,7 @@ final class Events {
     Standings.mustKnowAll(call);
     DeviceChange change = call.change();
     return new Guard(
-        Optional.of(change.at()),
+        Optional.of(change.promise()),
         Set.copyOf(change.claimed()),
         change.ifDeleteAt(),
         Optional.empty());

@@ -1,6 +1,5 @@
 package org.martlet.objectserver.server.object;
 
-import java.util.Map;
 import java.util.Optional;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Facet;
@@ -10,9 +9,9 @@ import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Fence;
 import org.martlet.objectserver.state.HeaderMap;
 import org.martlet.objectserver.state.Metadata;
+import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.state.ObjectState;
-import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Guard;
 import org.martlet.objectserver.store.Mutation;
@@ -30,7 +29,7 @@ final class Fences {
   static Mutation storing(ChangeCall call, Fence fence) {
     Timestamp at = call.timestamp();
     ObjectState tombstone = ObjectState.tombstone(at);
-    Metadata text = new Metadata(at, HeaderMap.of(Map.of(BackendHeaders.FENCE, fence.text())));
+    Metadata text = new Metadata(at, HeaderMap.of(fence.fields()));
     ObjectRecord record =
         new ObjectRecord(
             call.key().fence(),
@@ -43,42 +42,51 @@ final class Fences {
   }
 
   /// Empty also if its write can replace nothing any more: that version was removed, or another one
-  /// was chosen since.
+  /// was chosen since, or a removal has made an older one current.
   static Optional<Fence> of(ObjectCall call) throws StoreFault {
-    DeviceStore store = call.device().store();
-    Fence fence =
-        store
+    Optional<Fence> fence =
+        call.device()
+            .store()
             .read(call.key().fence())
-            .map(stored -> stored.record().state().metadata().headers().get(BackendHeaders.FENCE))
-            .map(Fence::parse)
-            .orElse(Fence.NONE);
-    boolean isOver =
-        !fence.at().isAfter(chosenAt(call))
-            || store
-                .lookup(call.key().with(Facet.VERSION, fence.at()))
-                .filter(version -> !version.clocks().isLive() && !version.clocks().isMarker())
-                .isPresent();
-    return isOver ? Optional.empty() : Optional.of(fence);
+            .flatMap(stored -> Fence.in(stored.record().state().metadata().headers()::get));
+    return fence.isEmpty() || isOver(call, fence.get()) ? Optional.empty() : fence;
+  }
+
+  private static boolean isOver(ObjectCall call, Fence fence) throws StoreFault {
+    ObjectKey own = call.key().own();
+    // Without a removal, a device shows something older only because it is behind.
+    Timestamp oldestSeen = fence.seen().first();
+    return !fence.at().isAfter(chosenAt(call))
+        || isRemoved(call, fence.at())
+        || (oldestSeen.isAfter(data(call, call.device().store().current(own)))
+            && (isRemoved(call, oldestSeen) || data(call, own).isAfter(fence.at())));
+  }
+
+  private static boolean isRemoved(ObjectCall call, Timestamp version) throws StoreFault {
+    return call.device()
+        .store()
+        .lookup(call.key().with(Facet.VERSION, version))
+        .filter(found -> !found.clocks().isLive() && !found.clocks().isMarker())
+        .isPresent();
+  }
+
+  private static Timestamp data(ObjectCall call, ObjectKey key) throws StoreFault {
+    return call.device().store().lookup(key).map(one -> one.clocks().data()).orElse(Timestamp.ZERO);
   }
 
   /// Marks the response to a read if the fence excludes what it shows as the current version.
   static void mark(ObjectCall call, Timestamp shown, Headers response) throws StoreFault {
-    DeviceStore store = call.device().store();
-    if (!store.mayHaveFence(call.key())
+    // The removal of the version null takes a fence out of the filter, but hides no other version.
+    boolean mayBeFenced =
+        BackendFields.isTrue(call.headers(), BackendHeaders.VERSIONED)
+            || call.device().store().mayHaveFence(call.key());
+    if (!mayBeFenced
         || call.headers().contains(BackendHeaders.OBJECT_VERSION)
-        || store
-            .lookup(call.key().fence())
-            .filter(fence -> fence.clocks().data().isAfter(shown))
-            .isEmpty()) {
+        || !data(call, call.key().fence()).isAfter(shown)) {
       return;
     }
-    Fence fence = of(call).orElse(Fence.NONE);
     // A claim sees only the chosen version, although later ones have been acknowledged.
-    boolean isFenced =
-        BackendFields.isTrue(call.headers(), BackendHeaders.VERSIONED)
-            ? fence.excludes(shown) && shown.isAfter(chosenAt(call))
-            : fence.overtakes(shown);
-    if (isFenced) {
+    if (of(call).orElse(Fence.NONE).excludes(shown) && shown.isAfter(chosenAt(call))) {
       response.set(BackendHeaders.FENCED, "true");
     }
   }

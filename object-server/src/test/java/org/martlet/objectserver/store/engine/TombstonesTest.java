@@ -23,6 +23,7 @@ import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.kv.CountingKeyValues;
 import org.martlet.common.kv.KeyValueOpener;
+import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
@@ -119,6 +120,30 @@ class TombstonesTest {
     }
     try (LogDeviceStore store = open()) {
       assertThat(store.mayHaveFence(fence)).isFalse();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFenceCostsReadsNothingWhileTheDeviceHasItsWrite(boolean isVersion) throws IOException {
+    ObjectKey own = Samples.key(0);
+    ObjectKey write = isVersion ? own.with(Facet.VERSION, Samples.at(2)) : own;
+    try (LogDeviceStore store = open()) {
+      for (ObjectKey key : List.of(own.fence(), write)) {
+        Mutation tombstone =
+            Mutation.Delete.of(
+                key, Samples.path(0), Samples.at(2), Precondition.NONE, DueTargets.NONE);
+        store.submit(tombstone).join();
+        assertThat(store.mayHaveFence(own)).isEqualTo(key.isFence());
+      }
+    }
+    try (LogDeviceStore store = open()) {
+      assertThat(store.mayHaveFence(own)).isFalse();
+      for (ObjectKey key : List.of(write, own.fence())) {
+        long sequence = store.lookup(key).orElseThrow().sequence();
+        store.submit(new Mutation.Forget(key, Mutation.Forget.Reason.PURGED, sequence)).join();
+        assertThat(store.mayHaveFence(own)).isNotEqualTo(key.isFence());
+      }
     }
   }
 
