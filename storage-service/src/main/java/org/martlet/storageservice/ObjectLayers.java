@@ -10,6 +10,7 @@ import org.martlet.clusterclient.object.ExclusiveWriter;
 import org.martlet.clusterclient.object.ObjectLockProtocol;
 import org.martlet.clusterclient.object.StrandedRows;
 import org.martlet.clusterclient.parts.ClusterLedgers;
+import org.martlet.clusterclient.parts.CopyStamps;
 import org.martlet.clusterclient.parts.Ledgers;
 import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.model.ByteSize;
@@ -136,7 +137,9 @@ public record ObjectLayers(
     KeepingStore keeping = new KeepingStore(store, coded, writer, seals, defaults, config);
     RacingWrites racing = new RacingWrites(access, cluster, keeping, writer, locks);
     PlainObjects plain = new PlainObjects(access, intake, store, locks, racing);
-    Objects linked = new StampedCopies(new SymlinkObjects(plain), cluster, ledgers, timestamps);
+    Objects linked =
+        new StampedCopies(
+            new SymlinkObjects(plain), new CopyStamps(cluster, timestamps), ledgers, timestamps);
     Objects archiving = new VersionedWrites(linked, pages, access, classes(coding));
     DynamicLargeObjects dynamic =
         new DynamicLargeObjects(
@@ -149,8 +152,8 @@ public record ObjectLayers(
     StaticLargeObjects joined =
         new StaticLargeObjects(
             dynamic, heap, holds::during, path -> access.sourceOf(access.containerOf(path)));
-    Objects uppermost =
-        new FieldCheckedObjects(new ReferringObjects(new MarkedEtags(joined, access), access));
+    Objects marked = new MarkedEtags(new EncryptedSegmentSearch(joined, cluster), access);
+    Objects uppermost = new FieldCheckedObjects(new ReferringObjects(marked, access));
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 
     ObjectVersions versions =

@@ -17,7 +17,6 @@ public record Session(
     Instant expires,
     List<String> policies,
     String secret) {
-  /// Earlier releases take such an entry for a policy that they cannot read, and refuse the token.
   static final String ROLE = "role/";
 
   public Session {
