@@ -43,7 +43,7 @@ record StoredIdentities(
     ReloadableAuth auth =
         new ReloadableAuth(
             new TempAuth(config.tempAuth(), users, cluster.secret(), around.clock()));
-    Sessions sessions = Sessions.of(config, cluster.sealing(), own::in, auth, around);
+    Sessions sessions = Sessions.of(config, cluster, own::in, auth, around);
     return new StoredIdentities(
         users,
         auth,
@@ -53,7 +53,7 @@ record StoredIdentities(
             cluster.sealing(),
             own::in,
             auth,
-            new FederatedKeys(sessions.federation(), sessions.tokens(), around.random()),
+            new FederatedKeys(sessions.federation(), sessions.tokens(), sessions.copies(), around.random()),
             around),
         new AccountKeys(
             cluster.secret(),

@@ -61,7 +61,7 @@ import tools.jackson.databind.JsonNode;
 
 /// A proxy on a port of its own over three fake storage servers, each on an address of its own.
 final class ProxyFixture implements AutoCloseable {
-  private static final String SECRET = "a secret that is long enough";
+  static final String SECRET = "a secret that is long enough";
   private static final int REPLICAS = 3;
   private static final int SILENCE_MILLIS = 30_000;
   private static final String CONFIG =
@@ -85,6 +85,7 @@ final class ProxyFixture implements AutoCloseable {
 
   final List<FakeStorage> storage = new ArrayList<>();
   final Queue<Map<String, Object>> audited = new ConcurrentLinkedQueue<>();
+  final SealingKeys sessionKeys = new SealingKeys(List.of(SECRET.getBytes(StandardCharsets.UTF_8)));
   private final List<HttpServer> servers = new ArrayList<>();
   private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient backend = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
@@ -131,6 +132,7 @@ final class ProxyFixture implements AutoCloseable {
                     Duration.ofDays(7)),
                 new ClusterSecret(SECRET.getBytes(StandardCharsets.UTF_8)),
                 new SealingKeys(List.of(SECRET.getBytes(StandardCharsets.UTF_8))),
+                sessionKeys,
                 Set.of("audit"),
                 VersionExpiry.HIDES),
             new ProxyEnvironment(

@@ -76,6 +76,7 @@ public final class Cluster {
   private final RingInbox inbox;
   private final ClusterSecret secret;
   private final SealingKeys sealing;
+  private final SealingKeys sessionKeys;
   private final ClientTls tls;
   private final LayoutCopy layout;
   private final Path file;
@@ -94,6 +95,7 @@ public final class Cluster {
     this.rings = rings;
     this.secret = secretOf(config.common());
     this.sealing = new SealingKeys(sealingKeys(config.common()));
+    this.sessionKeys = new SealingKeys(sessionKeys(config.common()));
     this.inbox = new RingInbox(rings.byName(), ringSeal());
     this.layout = new LayoutCopy(new LayoutFile(ringDirectory()), rings, inbox, ringSeal());
   }
@@ -486,6 +488,12 @@ public final class Cluster {
     return sealing;
   }
 
+  /// Seals the session tokens that clients hold. These keys change with the secret, so that
+  /// somebody who knew an earlier secret or the sealing key cannot make a token.
+  public SealingKeys sessionKeys() {
+    return sessionKeys;
+  }
+
   /// The key of the digests with which replicas are compared. It never changes.
   public Secret digestKey() {
     return config.common().digestKey();
@@ -504,6 +512,7 @@ public final class Cluster {
     }
     secret.change(bytes(next.secret()), next.otherSecret().map(Cluster::bytes).orElse(null));
     sealing.change(sealingKeys(next));
+    sessionKeys.change(sessionKeys(next));
     try {
       tls.change(changed.tls());
     } catch (TlsProblem e) {
@@ -512,9 +521,15 @@ public final class Cluster {
   }
 
   static List<byte[]> sealingKeys(ClusterConfig.Common common) {
-    return Stream.concat(Stream.of(common.sealingKey()), common.otherSealingKey().stream())
-        .map(Cluster::bytes)
-        .toList();
+    return keys(common.sealingKey(), common.otherSealingKey());
+  }
+
+  private static List<byte[]> sessionKeys(ClusterConfig.Common common) {
+    return keys(common.secret(), common.otherSecret());
+  }
+
+  private static List<byte[]> keys(Secret first, Optional<Secret> other) {
+    return Stream.concat(Stream.of(first), other.stream()).map(Cluster::bytes).toList();
   }
 
   /// The same cluster for somebody who knows only one of its secrets: first with the one that

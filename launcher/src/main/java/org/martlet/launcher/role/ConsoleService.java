@@ -58,7 +58,7 @@ public final class ConsoleService {
                 samples.stream().filter(sample -> isUnchanged(proxy.users(), sample)).toList(),
                 ConsoleEndpoints.of(file)),
             proxy.api(),
-            ConsoleUsers.of(proxy, cluster.sealingKeys()),
+            ConsoleUsers.of(proxy, cluster.sessionKeys()),
             cluster.secret(),
             new Console.Environment(
                 runtime.clock(),

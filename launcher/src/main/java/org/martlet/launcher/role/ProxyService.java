@@ -213,6 +213,7 @@ public final class ProxyService {
         cluster.view(runtime.clock()),
         cluster.secret(),
         cluster.sealingKeys(),
+        cluster.sessionKeys(),
         cluster.eventReceivers().stream().map(EventReceiver::name).collect(Collectors.toSet()),
         cluster.expiryKeepsVersions() ? VersionExpiry.HIDES : VersionExpiry.REMOVES);
   }

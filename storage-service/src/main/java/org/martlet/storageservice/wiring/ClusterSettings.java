@@ -13,12 +13,14 @@ import org.martlet.storageservice.seal.SealingKeys;
 /// @param servers how to find and address the storage servers
 /// @param secret signs clients' tokens
 /// @param sealing seals stored secrets
+/// @param sessionKeys seal the session tokens that clients hold
 /// @param eventReceivers the names of the receivers to which containers can send events
 /// @param expiry what an expiry does to versions
 public record ClusterSettings(
     ClusterView servers,
     ClusterSecret secret,
     SealingKeys sealing,
+    SealingKeys sessionKeys,
     Set<String> eventReceivers,
     VersionExpiry expiry) {
 

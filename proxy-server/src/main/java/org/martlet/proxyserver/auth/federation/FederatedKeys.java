@@ -13,7 +13,10 @@ import org.martlet.storageservice.rights.OwnUsers;
 
 /// Seals the sessions of access keys like those of temporary keys. Nobody learns the secret in such
 /// a copy, so it is worthless as a session token, which would lack the key's limits.
-public record FederatedKeys(Federation federation, SessionTokens tokens, RandomGenerator random)
+///
+/// @param tokens opens the token of the user who asks for a key
+/// @param copies seals the copy that is stored with the key
+public record FederatedKeys(Federation federation, SessionTokens tokens, SessionTokens copies, RandomGenerator random)
     implements KeySessions {
   @Override
   public Optional<Duration> maxLife(Principal user) {
@@ -28,7 +31,7 @@ public record FederatedKeys(Federation federation, SessionTokens tokens, RandomG
     return tokens
         .open(token, SessionTokens.NO_KEY)
         .filter(opened -> user(opened, key).isPresent())
-        .map(opened -> tokens.seal(copy(opened.session(), key), key.id()));
+        .map(opened -> copies.seal(copy(opened.session(), key), key.id()));
   }
 
   private Session copy(Session session, AccessKey key) {
@@ -43,7 +46,7 @@ public record FederatedKeys(Federation federation, SessionTokens tokens, RandomG
 
   @Override
   public Optional<User> user(String copy, AccessKey key) {
-    return tokens.open(copy, key.id()).flatMap(opened -> user(opened, key));
+    return copies.open(copy, key.id()).flatMap(opened -> user(opened, key));
   }
 
   private Optional<User> user(SessionTokens.Opened opened, AccessKey key) {

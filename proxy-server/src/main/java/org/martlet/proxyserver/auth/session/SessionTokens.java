@@ -98,9 +98,13 @@ public final class SessionTokens {
   }
 
   public SessionTokens(SealingKeys keys, AccessKeys.Place place, AccessKeys.Environment around) {
+    this(keys, new StoredFacts(keys, place, around), around);
+  }
+
+  private SessionTokens(SealingKeys keys, StoredFacts stored, AccessKeys.Environment around) {
     this.keys = keys;
     this.random = around.random();
-    this.stored = new StoredFacts(keys, place, around);
+    this.stored = stored;
     this.opened =
         CacheBuilder.newBuilder()
             .maximumWeight(CACHED_BYTES)
@@ -109,6 +113,11 @@ public final class SessionTokens {
             .expireAfterWrite(Duration.ofSeconds(10))
             .ticker(around.ticker())
             .build();
+  }
+
+  /// Returns tokens that other keys seal. Their stored facts are shared with these tokens.
+  public SessionTokens sealedWith(SealingKeys other, AccessKeys.Environment around) {
+    return new SessionTokens(other, stored, around);
   }
 
   public static boolean isOurs(String token) {

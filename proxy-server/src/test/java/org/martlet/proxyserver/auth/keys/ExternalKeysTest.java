@@ -97,7 +97,8 @@ class ExternalKeysTest {
     String copy = made.key().session().orElseThrow();
     assertThat(fixture.federation.holder(copy)).isEmpty();
     assertThat(fixture.sessions.user(copy, keys.create(ann, OWN, token).key())).isEmpty();
-    assertThat(fixture.tokens.open(copy, id).orElseThrow().session().secret())
+    assertThat(fixture.tokens.open(copy, id)).isEmpty();
+    assertThat(fixture.copies.open(copy, id).orElseThrow().session().secret())
         .isNotEqualTo(made.secret());
 
     ObjectNode stored =

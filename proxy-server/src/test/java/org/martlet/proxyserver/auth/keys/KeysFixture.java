@@ -54,15 +54,16 @@ public final class KeysFixture {
           },
           new SplittableRandom(1),
           Runnable::run);
-  final SessionTokens tokens =
+  final SessionTokens copies =
       new SessionTokens(
           SealingKeysTest.keys("one"), (account, container) -> new MemorySmallObjects(), around);
+  final SessionTokens tokens = copies.sealedWith(SealingKeysTest.keys("the secret"), around);
   final Revocations revocations =
       new Revocations(
           AccessKeyConfig.DEFAULT, (account, container) -> new MemorySmallObjects(), around);
   final Federation federation =
       new Federation(providers(""), auth, tokens, revocations, around.clock());
-  public final KeySessions sessions = new FederatedKeys(federation, tokens, around.random());
+  public final KeySessions sessions = new FederatedKeys(federation, tokens, copies, around.random());
   final SealingKeys sealing = SealingKeysTest.keys("one");
   public final AccessKeys keys = ofAnotherProxy();
 
