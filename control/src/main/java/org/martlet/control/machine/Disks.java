@@ -24,8 +24,10 @@ public final class Disks {
 
   /// Checks the directories of a new machine before anything is written.
   ///
-  /// @throws UserMistake if one is named twice, lies in another, or holds other files
+  /// @throws UserMistake if one is named twice, lies in another, holds other files, or waits for
+  ///     its mount
   public static void checkNew(List<Path> directories) throws IOException {
+    MountTables.SYSTEM.checkMounted(directories);
     List<Path> seen = new ArrayList<>();
     for (Path directory : directories) {
       if (DeviceIdentity.isOfVolume(String.valueOf(directory.getFileName()))) {
