@@ -1,5 +1,7 @@
 package org.martlet.proxyserver;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
@@ -32,7 +34,8 @@ class TakingRightsIT {
   void start() throws Exception {
     proxy =
         new ProxyFixture(
-            "[[tempauth.user]]\naccount = 'test'\nuser = 'root'\nkey = 'password'\ngroups = ['.admin', '.reseller_admin']\n");
+            "[[tempauth.user]]\naccount = 'test'\nuser = 'root'\nkey = 'password'\ngroups = ['.admin', '.reseller_admin']\n"
+                + forSixteen("[[tempauth.user]]\naccount = 'crowd'\nuser = 'user%d'\nkey = 'password'\n"));
     root = adminKey("test:root", "password");
     owner = adminKey("test:tester", "testing");
     swift("PUT", "AUTH_test/open");
@@ -42,6 +45,11 @@ class TakingRightsIT {
   void stop() {
     http.close();
     proxy.close();
+  }
+
+  /// A bucket records sixteen grantees of its objects.
+  private static String forSixteen(String format) {
+    return IntStream.range(0, 16).mapToObj(format::formatted).collect(Collectors.joining());
   }
 
   private AdminSender adminKey(String login, String password) throws Exception {
@@ -179,6 +187,32 @@ class TakingRightsIT {
         "s3 PUT /open/file?acl= <AccessControlPolicy><AccessControlList><Grant><Grantee xmlns:xsi='http://www.w3.org/2001/XMLSchema-instance' xsi:type='CanonicalUser'><ID>test:single</ID></Grantee><Permission>READ</Permission></Grant></AccessControlList></AccessControlPolicy>");
     ok(owner, "martlet DELETE users/test:single");
     assertThat(owner.send(http, addUser("single")).body()).contains("AUTH_test/open");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUTH_test, late, AUTH_test/crowd", "AUTH_test2, visitor, another account"})
+  void aNewUserDoesNotInheritAGrantThatABucketHadNoRoomToRecord(
+      String account, String name, String named) throws Exception {
+    swift("PUT", account + "/crowd");
+    String creation = "martlet POST users {'user':'test:" + name + "'}";
+    ok(owner, creation);
+    S3Asker keeper =
+        account.equals("AUTH_test")
+            ? new S3Asker(proxy, proxy.port(), "test:tester", "testing")
+            : new S3Asker(proxy, proxy.port(), "test2:tester2", "testing2");
+    String readers =
+         forSixteen("id=crowd:user%d,") + "id=test:" + name;
+    assertThat(keeper.ask("PUT", "/crowd/file", "x", "x-amz-grant-read", readers).statusCode())
+        .isEqualTo(200);
+    ok(owner, "martlet DELETE users/test:" + name);
+
+    HttpResponse<String> refusal = owner.send(http, creation);
+
+    swift("DELETE", account + "/crowd/file");
+    swift("DELETE", account + "/crowd");
+    assertThat(refusal.statusCode()).isEqualTo(409);
+    assertThat(refusal.body()).contains("There was a user", named);
+    ok(owner, creation);
   }
 
   @Test

@@ -227,8 +227,8 @@ public record ContainerInfo(
     return Collections.unmodifiableSortedMap(selected);
   }
 
-  /// Whether the ACL of one of its objects is known to have named a user or a group.
-  public boolean hasNamedInObjectAcl(String name) {
-    return new ObjectGrants(this).nameAnyOf(Set.of(name));
+  /// Whether the ACL of one of its objects may have named a user or a group.
+  public boolean mayHaveNamedInObjectAcl(String name) {
+    return new ObjectGrants(this).mayName(name);
   }
 }

@@ -54,8 +54,16 @@ final class ObjectGrants {
   /// The audience that an object must have if it gives anything to a sender of this one. Any user
   /// may be a grantee whose name is not recorded.
   Audience neededFor(Audience ofSender) {
-    boolean lacksNames = areUnknown() || recorded.contains(MANY);
-    return ofSender == Audience.USERS && lacksNames ? Audience.GRANTEES : ofSender;
+    return ofSender == Audience.USERS && lacksNames() ? Audience.GRANTEES : ofSender;
+  }
+
+  private boolean lacksNames() {
+    return areUnknown() || recorded.contains(MANY);
+  }
+
+  /// Whether this user or group is a grantee by name, or could be one that is not recorded.
+  boolean mayName(String name) {
+    return nameAnyOf(Set.of(name)) || (lacksNames() && !container.refusesAcls());
   }
 
   /// Whether one of these users or groups is a grantee by name.

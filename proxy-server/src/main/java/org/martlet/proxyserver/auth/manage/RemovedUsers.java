@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /// Remembers the names of removed users, so that no new user inherits what ACLs and bucket policies
 /// still grant to the name. A grant may well come before the first user of a name.
 ///
-/// - Bounds: it looks at [#MOST_BUCKETS] of the user's account, and as many of all others.
+/// - Bounds: it looks at [#MOST_BUCKETS] of the user's account, and as many of all others. If
+///   there are more, the name is refused.
 /// - Errors: a [Failure] if the cluster does not answer.
 /// - Threads: any; blocks. Searches take turns.
 public final class RemovedUsers {
@@ -95,10 +96,13 @@ public final class RemovedUsers {
           places = List.of("another account");
         }
       }
+      if (places.isEmpty() && search.left < 0) {
+        throw refusal(login, "The cluster has too many buckets to look for its grants");
+      }
       if (!places.isEmpty()) {
         throw refusal(
             login,
-            "A new one would inherit what is granted to that name in "
+            "A new one could inherit what is granted to that name in "
                 + String.join(", ", Iterables.limit(places, MOST_NAMED))
                 + (places.size() > MOST_NAMED ? " and others" : "")
                 + ". End those grants");
@@ -172,7 +176,7 @@ public final class RemovedUsers {
     private boolean grants(ContainerInfo bucket) {
       return ContainerAcl.parse(bucket.readAcl()).allowsAnyOf(Set.of(login))
           || ContainerAcl.parse(bucket.writeAcl()).allowsAnyOf(Set.of(login))
-          || bucket.hasNamedInObjectAcl(login)
+          || bucket.mayHaveNamedInObjectAcl(login)
           || bucket.rules().policy().filter(policy -> policy.favours(user, peer)).isPresent();
     }
   }
