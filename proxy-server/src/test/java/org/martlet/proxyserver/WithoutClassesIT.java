@@ -45,9 +45,14 @@ class WithoutClassesIT {
   }
 
   @Test
-  void createBucketIgnoresAPolicyInSwiftsHeaderThatItCannotGive() throws Exception {
+  void createBucketRefusesAPolicyInSwiftsHeaderThatItCannotGive() throws Exception {
     for (String bucket : List.of("/photos", "/another")) {
-      assertThat(s3.ask("PUT", bucket, "", "X-Storage-Policy", "tape").statusCode()).isEqualTo(200);
+      var refusal = s3.ask("PUT", bucket, "", "X-Storage-Policy", "tape");
+      assertThat(refusal.statusCode()).isEqualTo(400);
+      assertThat(refusal.body()).contains("InvalidArgument", "X-Storage-Policy");
     }
+    assertThat(s3.ask("HEAD", "/another", "").statusCode()).isEqualTo(404);
+    assertThat(s3.ask("PUT", "/another", "", "X-Storage-Policy", "gold").statusCode())
+        .isEqualTo(200);
   }
 }

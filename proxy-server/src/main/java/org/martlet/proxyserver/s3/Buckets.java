@@ -111,7 +111,7 @@ final class Buckets {
     if (!tags.isEmpty()) {
       settings.addAll(ContainerTags.attributes(tags));
     }
-    Optional<StoragePolicy> policy = policy(request, location, before);
+    Optional<StoragePolicy> policy = policy(request, location);
     Headers attributes = access.map(Access::attributes).orElseGet(Headers::new);
     if (before.exists()) {
       mustMatch(request, before, settings, access);
@@ -138,9 +138,10 @@ final class Buckets {
   }
 
   /// The storage policy that the request names: as in Swift's API, or as at Ceph after a colon in
-  /// the location. The header alone fails no request, since earlier releases ignored it.
-  private Optional<StoragePolicy> policy(S3Request request, String location, ContainerInfo before) {
-    Optional<String> header = Optional.ofNullable(request.headers().get(STORAGE_POLICY));
+  /// the location.
+  private Optional<StoragePolicy> policy(S3Request request, String location) {
+    Optional<String> header =
+ Optional.ofNullable(request.headers().get(STORAGE_POLICY)).filter(name -> !name.isEmpty());
     if (location.contains(":")) {
       String name = location.substring(location.indexOf(':') + 1);
       Optional<StoragePolicy> policy = containers.offeredPolicy(name);
@@ -154,7 +155,12 @@ final class Buckets {
       }
       return policy;
     }
-    return before.exists() ? Optional.empty() : header.flatMap(containers::offeredPolicy);
+    Optional<StoragePolicy> policy = header.flatMap(containers::offeredPolicy);
+    if (header.isPresent() && policy.isEmpty()) {
+      throw new S3Exception(
+          ErrorCode.INVALID_ARGUMENT, STORAGE_POLICY + " must name a storage policy of /info.");
+    }
+    return policy;
   }
 
   private static boolean hasAcl(ContainerInfo bucket) {
