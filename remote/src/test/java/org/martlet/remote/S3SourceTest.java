@@ -74,6 +74,20 @@ class S3SourceTest {
   }
 
   @Test
+  void aKeyThatSeesNoTagsIsNoticedOnceForABucket() throws Exception {
+    store.then(200, "abcd", HEAD).error(403, "AccessDenied");
+    SourceVersion version;
+    try (Download download = open()) {
+      version = download.version();
+    }
+    assertFails(Kind.REFUSED, "AccessDenied", () -> source.tags(version));
+    store.then(200, "<Tagging><TagSet/></Tagging>");
+    assertThat(source.tags(version)).isEmpty();
+    assertThat(source.tags(version)).isEmpty();
+    assertThat(store.requests).hasSize(3);
+  }
+
+  @Test
   void anEventHoldIsALockUntilItIsReleased() throws Exception {
     String hold = "x-amz-object-lock-event-hold";
     assertThat(otherLocks(hold, "ON", hold + "-duration-years", "7")).hasSize(2).contains(hold);

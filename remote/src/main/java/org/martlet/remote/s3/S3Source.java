@@ -60,6 +60,8 @@ public final class S3Source implements Source {
       CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
   private final Cache<String, Boolean> showsLocks =
       CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
+  private final Cache<String, Boolean> showsTags =
+      CacheBuilder.newBuilder().maximumSize(10_000).expireAfterWrite(Duration.ofMinutes(5)).build();
   private volatile boolean refusesVersionIds;
 
   public S3Source(Remote remote, SourceHttp http, InstantSource clock) {
@@ -258,13 +260,18 @@ public final class S3Source implements Source {
             && send(Read.HEAD, object, Query.NONE, new Headers()).status() == 404);
   }
 
+  /// S3 hides the number of tags from a key that may not read them. So a count of zero is believed
+  /// only after the bucket has answered a request for tags.
   @Override
   public Map<String, String> tags(SourceVersion version) throws SourceFault {
     if (version.details() instanceof SourceVersion.S3 s3
-        && s3.tagCount().equals(OptionalInt.of(0))) {
+        && s3.tagCount().equals(OptionalInt.of(0))
+ && showsTags.getIfPresent(version.bucket()) != null) {
       return Map.of();
     }
-    return subresource(version, "tagging", ObjectReplies::tags).orElse(Map.of());
+    Map<String, String> tags = subresource(version, "tagging", ObjectReplies::tags).orElse(Map.of());
+    showsTags.put(version.bucket(), true);
+    return tags;
   }
 
   @Override
