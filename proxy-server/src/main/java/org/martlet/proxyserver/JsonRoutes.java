@@ -79,8 +79,10 @@ final class JsonRoutes {
         new RemoteRequests(
                 services.remotes(),
                 Remotes.Uses.either(jobs.imports()::useOf, services.mirrors()::useOf),
+                services.mirrors(),
                 names,
-                new ReleaseGuard(process.cluster()::refusal))
+                new ReleaseGuard(process.cluster()::refusal),
+                process.clock())
             .routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     routes.addAll(

@@ -51,14 +51,14 @@ abstract class GrantCommand extends RemoteSubcommand {
   @Command(
       name = "disallow",
       mixinStandardHelpOptions = true,
-      description = "Take back what 'allow' has granted. Existing rules stay.",
+      description = "Take back what 'allow' has granted, and break the mirrors that it alone covered.",
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Disallow extends GrantCommand {
     @Override
     void run(UserApi api, PrintWriter out) throws UserApi.Refused {
       api.call(RemoteRequests.DISALLOW, grant());
       out.println(
-          sentence("has lost the grant to") + ". Existing rules stay: see 'martlet mirror'");
+          sentence("has lost the grant to") + ". Mirrors without another grant are broken: see 'martlet mirror status'");
     }
   }
 }

@@ -127,6 +127,31 @@ class ReplicationRightsIT {
   }
 
   @Test
+  void aWithdrawnGrantStopsTheMirrorsThatNoOtherGrantCovers() throws Exception {
+    KeyPair lab = near.user("lab:owner", ".admin");
+    near.run(0, new RemoteCommand(), "allow far --account lab --bucket lab-*");
+    near.run(0, new RemoteCommand(), "allow far --account lab --bucket lab-kept");
+    for (String bucket : List.of("lab-kept", "lab-ended")) {
+      near.as(lab, "PUT", "/" + bucket, "");
+      near.as(lab, "PUT", "/" + bucket + "?versioning", VERSIONING.formatted("Enabled"));
+      far.versioned(bucket);
+      assertThat(set(lab, bucket, "far", bucket)).isEqualTo("200");
+    }
+    near.run(1, new RemoteCommand(), "disallow far --account lab --bucket lab-ended");
+    assertThat(mirrorsOf("lab/lab-ended")).doesNotContain("broken");
+
+    near.run(0, new RemoteCommand(), "disallow far --account lab --bucket lab-*");
+
+    assertThat(mirrorsOf("lab/lab-ended")).contains("broken");
+    assertThat(mirrorsOf("lab/lab-kept")).contains("far:lab-kept").doesNotContain("broken");
+    assertThat(set(lab, "lab-ended", "far", "lab-ended")).startsWith("403");
+  }
+
+  private String mirrorsOf(String bucket) throws Exception {
+    return near.run(0, new MirrorCommand(), "status " + bucket);
+  }
+
+  @Test
   void theSenderMustReadTheSourceAndOwnALocalDestination() throws Exception {
     KeyPair clerk = near.user("main:clerk");
     near.versioned("books");

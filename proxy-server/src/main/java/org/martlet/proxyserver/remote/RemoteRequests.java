@@ -1,5 +1,11 @@
 package org.martlet.proxyserver.remote;
 
+import org.martlet.common.model.ObjectPath;
+import org.martlet.storageservice.container.ClusterCaller;
+import org.martlet.storageservice.mirror.Mirrors;
+import org.martlet.common.mirror.Mirror;
+import java.util.UUID;
+import java.time.InstantSource;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +31,7 @@ import org.martlet.storageservice.remote.Remotes.RemoteInfo;
 
 /// Lets operators name other stores. No response has a secret.
 public record RemoteRequests(
-    Remotes remotes, Remotes.Uses uses, GivenNames names, ReleaseGuard releases) {
+    Remotes remotes, Remotes.Uses uses, Mirrors mirrors, GivenNames names, ReleaseGuard releases, InstantSource clock) {
   public static final Operation<Paging, None, RemotePage> LIST =
       Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
           .with(Paging.class)
@@ -72,7 +78,7 @@ public record RemoteRequests(
               "DELETE /remotes/{remote}/grants",
               Right.OPERATOR,
               "remote:Disallow",
-              "Takes a grant back. Existing rules stay.")
+              "Takes a grant back, and breaks the mirrors that no other grant covers.")
           .with(Granting.class)
           .returns(RemoteInfo.class);
 
@@ -151,7 +157,30 @@ public record RemoteRequests(
         .audit()
         .detail("grantee", grant.account())
         .detail("remote_bucket", grant.bucket());
-    return remotes.grant(given.remote(), grant, isGiven);
+    if (isGiven) {
+      return remotes.grant(given.remote(), grant, true);
+    }
+    // The mirrors stop first, so that an operator can repeat a request that has failed.
+    List<RemoteGrant> before = remotes.get(given.remote()).grants();
+    breakMirrors(given.remote(), grant, before);
+    RemoteInfo after = remotes.grant(given.remote(), grant, false);
+    breakMirrors(given.remote(), grant, before);
+    return after;
+  }
+
+  /// Stops the mirrors that only one of a remote's grants covers.
+  private void breakMirrors(String remote, RemoteGrant ending, List<RemoteGrant> all)
+      throws InterruptedException {
+    for (var entry : mirrors.sendingTo(remote).entrySet()) {
+      ObjectPath bucket = entry.getKey().bucket();
+      Mirror mirror = entry.getValue();
+      List<RemoteGrant> covering =
+          all.stream().filter(one -> one.covers(bucket.account(), mirror.target().bucket())).toList();
+      if (!mirror.broken() && covering.equals(List.of(ending))) {
+        mirrors.breakOff(
+            new ClusterCaller("disallow-" + UUID.randomUUID(), clock.instant()), bucket, mirror);
+      }
+    }
   }
 
   private None remove(AdminCall<Named, None> call) throws InterruptedException {

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.mirror;
 
+import java.util.LinkedHashMap;
 import com.google.common.base.Preconditions;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
@@ -89,22 +90,25 @@ public final class Mirrors {
 
   /// One of the mirrors that need a remote, for a message.
   public Optional<String> useOf(String remote) throws InterruptedException {
+    return sendingTo(remote).keySet().stream()
+        .findFirst()
+        .map(entry -> "the replication of " + entry.bucket.account() + "/" + entry.bucket.container());
+  }
+
+  /// The mirrors of bucket replication whose destinations are in a remote.
+  public Map<Listed, Mirror> sendingTo(String remote) throws InterruptedException {
+    Map<Listed, Mirror> found = new LinkedHashMap<>();
     for (List<Listed> page = list("", 1000);
         !page.isEmpty();
         page = list(page.getLast().name(), 1000)) {
       for (Listed entry : page) {
-        if (find(entry.bucket, entry.id)
-            .map(Mirror::target)
-            .filter(
-                target ->
-                    target.kind() != MirrorTarget.Kind.SWIFT && target.remote().equals(remote))
-            .isPresent()) {
-          return Optional.of(
-              "the replication of " + entry.bucket.account() + "/" + entry.bucket.container());
-        }
+        find(entry.bucket, entry.id)
+            .filter(mirror -> mirror.target().kind() != MirrorTarget.Kind.SWIFT)
+            .filter(mirror -> mirror.target().remote().equals(remote))
+            .ifPresent(mirror -> found.put(entry, mirror));
       }
     }
-    return Optional.empty();
+    return found;
   }
 
   /// Removes the entry of a mirror that has ended.
