@@ -77,12 +77,10 @@ final class JsonRoutes {
     routes.addAll(new TraceRequests(process.tracer()).routes());
     routes.addAll(
         new RemoteRequests(
-                services.remotes(),
+                services,
                 Remotes.Uses.either(jobs.imports()::useOf, services.mirrors()::useOf),
-                services.mirrors(),
                 names,
-                new ReleaseGuard(process.cluster()::refusal),
-                process.clock())
+                new ReleaseGuard(process.cluster()::refusal))
             .routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     routes.addAll(

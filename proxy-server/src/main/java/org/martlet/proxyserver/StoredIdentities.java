@@ -53,7 +53,8 @@ record StoredIdentities(
             cluster.sealing(),
             own::in,
             auth,
-            new FederatedKeys(sessions.federation(), sessions.tokens(), sessions.copies(), around.random()),
+            new FederatedKeys(
+                sessions.federation(), sessions.tokens(), sessions.copies(), around.random()),
             around),
         new AccountKeys(
             cluster.secret(),

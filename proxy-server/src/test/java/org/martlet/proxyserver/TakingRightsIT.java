@@ -1,13 +1,13 @@
 package org.martlet.proxyserver;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,8 @@ class TakingRightsIT {
     proxy =
         new ProxyFixture(
             "[[tempauth.user]]\naccount = 'test'\nuser = 'root'\nkey = 'password'\ngroups = ['.admin', '.reseller_admin']\n"
-                + forSixteen("[[tempauth.user]]\naccount = 'crowd'\nuser = 'user%d'\nkey = 'password'\n"));
+                + forSixteen(
+                    "[[tempauth.user]]\naccount = 'crowd'\nuser = 'user%d'\nkey = 'password'\n"));
     root = adminKey("test:root", "password");
     owner = adminKey("test:tester", "testing");
     swift("PUT", "AUTH_test/open");
@@ -200,8 +201,7 @@ class TakingRightsIT {
         account.equals("AUTH_test")
             ? new S3Asker(proxy, proxy.port(), "test:tester", "testing")
             : new S3Asker(proxy, proxy.port(), "test2:tester2", "testing2");
-    String readers =
-         forSixteen("id=crowd:user%d,") + "id=test:" + name;
+    String readers = forSixteen("id=crowd:user%d,") + "id=test:" + name;
     assertThat(keeper.ask("PUT", "/crowd/file", "x", "x-amz-grant-read", readers).statusCode())
         .isEqualTo(200);
     ok(owner, "martlet DELETE users/test:" + name);

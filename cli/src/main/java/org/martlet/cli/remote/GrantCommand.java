@@ -51,14 +51,13 @@ abstract class GrantCommand extends RemoteSubcommand {
   @Command(
       name = "disallow",
       mixinStandardHelpOptions = true,
-      description = "Take back what 'allow' has granted, and break the mirrors that it alone covered.",
+      description = "Take back what 'allow' has granted, and stop the mirrors that need it.",
       footer = {"", ApiCommand.EXIT_CODES})
   static final class Disallow extends GrantCommand {
     @Override
     void run(UserApi api, PrintWriter out) throws UserApi.Refused {
       api.call(RemoteRequests.DISALLOW, grant());
-      out.println(
-          sentence("has lost the grant to") + ". Mirrors without another grant are broken: see 'martlet mirror status'");
+      out.println(sentence("has lost the grant to") + ". Mirrors that needed it are now broken.");
     }
   }
 }

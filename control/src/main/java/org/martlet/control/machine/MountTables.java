@@ -1,8 +1,7 @@
 package org.martlet.control.machine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +34,7 @@ record MountTables(Path wanted, Path present) {
 
   private static Path innermostMount(Path table, Path directory) throws IOException {
     Path innermost = Path.of("/");
-    for (String line : new String(Files.readAllBytes(table), UTF_8).lines().toList()) {
+    for (String line : new String(Files.readAllBytes(table), StandardCharsets.UTF_8).split("\n")) {
       String[] fields = line.strip().split("\\s+", 3);
       if (fields.length > 1 && !fields[0].startsWith("#") && fields[1].startsWith("/")) {
         String point = fields[1].replace("\\040", " ").replaceFirst("/*$", "/");

@@ -1,16 +1,12 @@
 package org.martlet.proxyserver.remote;
 
-import org.martlet.common.model.ObjectPath;
-import org.martlet.storageservice.container.ClusterCaller;
-import org.martlet.storageservice.mirror.Mirrors;
-import org.martlet.common.mirror.Mirror;
-import java.util.UUID;
-import java.time.InstantSource;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.martlet.common.json.OrEmpty;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.control.api.Feature;
 import org.martlet.proxyserver.admin.AdminCall;
 import org.martlet.proxyserver.admin.None;
@@ -25,13 +21,15 @@ import org.martlet.proxyserver.usage.GivenNames;
 import org.martlet.remote.RemoteAccess;
 import org.martlet.remote.RemoteGrant;
 import org.martlet.remote.SourceFault;
+import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.remote.Remotes.RemoteCheck;
 import org.martlet.storageservice.remote.Remotes.RemoteInfo;
+import org.martlet.storageservice.wiring.StorageService;
 
 /// Lets operators name other stores. No response has a secret.
 public record RemoteRequests(
-    Remotes remotes, Remotes.Uses uses, Mirrors mirrors, GivenNames names, ReleaseGuard releases, InstantSource clock) {
+    StorageService service, Remotes.Uses uses, GivenNames names, ReleaseGuard releases) {
   public static final Operation<Paging, None, RemotePage> LIST =
       Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
           .with(Paging.class)
@@ -113,7 +111,7 @@ public record RemoteRequests(
   }
 
   private RemotePage list(AdminCall<Paging, None> call) throws InterruptedException {
-    var page = remotes.list(call.parameters().after(), call.parameters().size());
+    var page = service.remotes().list(call.parameters().after(), call.parameters().size());
     return new RemotePage(page.found(), page.last());
   }
 
@@ -126,7 +124,8 @@ public record RemoteRequests(
       releases.require(Feature.REMOTE_OPTIONS);
     }
     try {
-      return remotes
+      return service
+          .remotes()
           .add(name, access, call.parameters().replacing(), uses)
           .orElseThrow(
               () ->
@@ -142,7 +141,7 @@ public record RemoteRequests(
 
   private RemoteCheck check(AdminCall<Named, None> call) throws InterruptedException {
     try {
-      return remotes.check(call.parameters().remote());
+      return service.remotes().check(call.parameters().remote());
     } catch (SourceFault e) {
       throw failed(e);
     }
@@ -158,34 +157,33 @@ public record RemoteRequests(
         .detail("grantee", grant.account())
         .detail("remote_bucket", grant.bucket());
     if (isGiven) {
-      return remotes.grant(given.remote(), grant, true);
+      return service.remotes().grant(given.remote(), grant, true);
     }
-    // The mirrors stop first, so that an operator can repeat a request that has failed.
-    List<RemoteGrant> before = remotes.get(given.remote()).grants();
+    // The first search lets a failed request be repeated. The second finds rules set meanwhile.
+    List<RemoteGrant> before = service.remotes().get(given.remote()).grants();
     breakMirrors(given.remote(), grant, before);
-    RemoteInfo after = remotes.grant(given.remote(), grant, false);
+    RemoteInfo after = service.remotes().grant(given.remote(), grant, false);
     breakMirrors(given.remote(), grant, before);
     return after;
   }
 
-  /// Stops the mirrors that only one of a remote's grants covers.
+  /// Stops the mirrors that this grant covers, and no other grant of the remote.
   private void breakMirrors(String remote, RemoteGrant ending, List<RemoteGrant> all)
       throws InterruptedException {
-    for (var entry : mirrors.sendingTo(remote).entrySet()) {
+    var caller = new ClusterCaller("grant-" + UUID.randomUUID(), service.own().clock().instant());
+    for (var entry : service.mirrors().sendingTo(remote).entrySet()) {
       ObjectPath bucket = entry.getKey().bucket();
-      Mirror mirror = entry.getValue();
-      List<RemoteGrant> covering =
-          all.stream().filter(one -> one.covers(bucket.account(), mirror.target().bucket())).toList();
-      if (!mirror.broken() && covering.equals(List.of(ending))) {
-        mirrors.breakOff(
-            new ClusterCaller("disallow-" + UUID.randomUUID(), clock.instant()), bucket, mirror);
+      String there = entry.getValue().target().bucket();
+      var covering = all.stream().filter(one -> one.covers(bucket.account(), there)).toList();
+      if (!entry.getValue().broken() && covering.equals(List.of(ending))) {
+        service.mirrors().breakOff(caller, bucket, entry.getValue());
       }
     }
   }
 
   private None remove(AdminCall<Named, None> call) throws InterruptedException {
     call.changes(call.parameters().remote());
-    remotes.remove(call.parameters().remote(), uses);
+    service.remotes().remove(call.parameters().remote(), uses);
     return None.NONE;
   }
 

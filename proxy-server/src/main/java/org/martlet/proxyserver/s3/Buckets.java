@@ -140,8 +140,7 @@ final class Buckets {
   /// The storage policy that the request names: as in Swift's API, or as at Ceph after a colon in
   /// the location.
   private Optional<StoragePolicy> policy(S3Request request, String location) {
-    Optional<String> header =
- Optional.ofNullable(request.headers().get(STORAGE_POLICY)).filter(name -> !name.isEmpty());
+    Optional<String> header = Optional.ofNullable(request.headers().get(STORAGE_POLICY));
     if (location.contains(":")) {
       String name = location.substring(location.indexOf(':') + 1);
       Optional<StoragePolicy> policy = containers.offeredPolicy(name);
@@ -156,7 +155,7 @@ final class Buckets {
       return policy;
     }
     Optional<StoragePolicy> policy = header.flatMap(containers::offeredPolicy);
-    if (header.isPresent() && policy.isEmpty()) {
+    if (policy.isEmpty() && !header.orElse("").isEmpty()) {
       throw new S3Exception(
           ErrorCode.INVALID_ARGUMENT, STORAGE_POLICY + " must name a storage policy of /info.");
     }

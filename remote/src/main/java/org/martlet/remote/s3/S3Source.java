@@ -266,10 +266,11 @@ public final class S3Source implements Source {
   public Map<String, String> tags(SourceVersion version) throws SourceFault {
     if (version.details() instanceof SourceVersion.S3 s3
         && s3.tagCount().equals(OptionalInt.of(0))
- && showsTags.getIfPresent(version.bucket()) != null) {
+        && showsTags.getIfPresent(version.bucket()) != null) {
       return Map.of();
     }
-    Map<String, String> tags = subresource(version, "tagging", ObjectReplies::tags).orElse(Map.of());
+    Map<String, String> tags =
+        subresource(version, "tagging", ObjectReplies::tags).orElse(Map.of());
     showsTags.put(version.bucket(), true);
     return tags;
   }

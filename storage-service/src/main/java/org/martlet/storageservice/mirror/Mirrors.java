@@ -1,11 +1,11 @@
 package org.martlet.storageservice.mirror;
 
-import java.util.LinkedHashMap;
 import com.google.common.base.Preconditions;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,7 @@ public final class Mirrors {
   public Optional<String> useOf(String remote) throws InterruptedException {
     return sendingTo(remote).keySet().stream()
         .findFirst()
-        .map(entry -> "the replication of " + entry.bucket.account() + "/" + entry.bucket.container());
+        .map(one -> "the replication of " + one.bucket.account() + "/" + one.bucket.container());
   }
 
   /// The mirrors of bucket replication whose destinations are in a remote.

@@ -77,7 +77,12 @@ record KeyWiring(
     return StorageService.over(
             ServiceSettings.DEFAULT,
             new ClusterSettings(
-                view, cluster.secret(), cluster.sealing(), cluster.sessionKeys(), Set.of(), cluster.expiry()),
+                view,
+                cluster.secret(),
+                cluster.sealing(),
+                cluster.sessionKeys(),
+                Set.of(),
+                cluster.expiry()),
             // The service for clients has metrics of the same names.
             new ServiceEnvironment(
                 process.loops(),

@@ -16,7 +16,8 @@ import org.martlet.storageservice.rights.OwnUsers;
 ///
 /// @param tokens opens the token of the user who asks for a key
 /// @param copies seals the copy that is stored with the key
-public record FederatedKeys(Federation federation, SessionTokens tokens, SessionTokens copies, RandomGenerator random)
+public record FederatedKeys(
+    Federation federation, SessionTokens tokens, SessionTokens copies, RandomGenerator random)
     implements KeySessions {
   @Override
   public Optional<Duration> maxLife(Principal user) {

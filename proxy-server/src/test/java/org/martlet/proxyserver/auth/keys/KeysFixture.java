@@ -63,7 +63,8 @@ public final class KeysFixture {
           AccessKeyConfig.DEFAULT, (account, container) -> new MemorySmallObjects(), around);
   final Federation federation =
       new Federation(providers(""), auth, tokens, revocations, around.clock());
-  public final KeySessions sessions = new FederatedKeys(federation, tokens, copies, around.random());
+  public final KeySessions sessions =
+      new FederatedKeys(federation, tokens, copies, around.random());
   final SealingKeys sealing = SealingKeysTest.keys("one");
   public final AccessKeys keys = ofAnotherProxy();
 
