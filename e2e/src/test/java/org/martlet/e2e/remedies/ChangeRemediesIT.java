@@ -140,7 +140,10 @@ class ChangeRemediesIT extends RemedyCase {
             .formatted(machine.etc().resolve("cluster.toml"), machine.disk(2).directory()));
     machine.open(machine.disk(2));
     site.await(OLDER_FORMAT).says("in cluster.toml for new devices").runCommand();
-    assertThat(machine.etc().resolve("cluster.toml")).hasContent(newest);
+    // The disk that was emptied had a copy of the home, so the secret has changed.
+    String secrets = "(?m)^(other_)?secret = .*\\n";
+    assertThat(Files.readString(machine.etc().resolve("cluster.toml")).replaceAll(secrets, ""))
+        .isEqualTo(newest.replaceAll(secrets, ""));
   }
 
   @Test
