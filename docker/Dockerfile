@@ -64,9 +64,7 @@ COPY docker/in-image /opt/martlet/docker
 COPY --chown=martlet:martlet etc/*.toml /etc/martlet/
 COPY etc/*.toml /usr/share/martlet/etc/
 # Each cluster needs its own cluster.toml, because the file contains its secret.
-# Only init turns unique names on: a cluster that runs on the image's files must not change with the image.
 RUN rm /etc/martlet/cluster.toml \
-    && sed -i 's/^unique_bucket_names = true$/# &/' /etc/martlet/proxy-server.toml \
     && ln -s /opt/martlet/martlet /usr/local/bin/martlet \
     && martlet notices /opt/martlet \
     && martlet make-archive

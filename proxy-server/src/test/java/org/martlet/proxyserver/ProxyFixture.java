@@ -119,7 +119,8 @@ final class ProxyFixture implements AutoCloseable {
     RingHolder ring = new RingHolder(Ring.of(4, devices, rows, 1));
     InstantSource clock = InstantSource.system();
     String text = "[listen]\n" + listening + CONFIG.formatted(tempAuth) + moreConfig;
-    ProxyServerConfig config = ConfigReader.parse("test", text, ProxyServerConfig::read).config();
+    ProxyServerConfig config =
+        ConfigReader.parse("test", withSharedBucketNames(text), ProxyServerConfig::read).config();
     proxy =
         ProxyServer.start(
             config,
@@ -272,5 +273,14 @@ final class ProxyFixture implements AutoCloseable {
     backend.close();
     servers.forEach(HttpServer::close);
     loops.close();
+  }
+
+  /// The tests of several accounts use the same names for their buckets, unless they say otherwise.
+  private static String withSharedBucketNames(String toml) {
+    if (toml.contains("unique_bucket_names")) {
+      return toml;
+    }
+    String table = "[s3]\nunique_bucket_names = false\n";
+    return toml.contains("[s3]\n") ? toml.replace("[s3]\n", table) : toml + "\n" + table;
   }
 }

@@ -26,8 +26,7 @@ class ProxyServerConfigTest {
 
   @Test
   void theSampleShowsEveryKeyWithItsDefault() throws Exception {
-    ConfigSample.check(
-        Path.of("../etc/proxy-server.toml"), ProxyServerConfig::read, "s3.unique_bucket_names");
+    ConfigSample.check(Path.of("../etc/proxy-server.toml"), ProxyServerConfig::read);
   }
 
   @Test

@@ -233,8 +233,8 @@ public record ClusterConfig(
           RingSources.read(table),
           proxies,
           format,
-          table.choice("consistency", Consistency.AVAILABLE),
-          table.bool("expiry_keeps_versions", false),
+          table.choice("consistency", Consistency.STRONG),
+          table.bool("expiry_keeps_versions", true),
           table.bool("fragments_survive_zones", false));
     }
   }

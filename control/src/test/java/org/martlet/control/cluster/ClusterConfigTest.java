@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.config.ConfigException;
 import org.martlet.common.config.ConfigReader;
+import org.martlet.common.protocol.Consistency;
 
 class ClusterConfigTest {
   private static final String FIRST =
@@ -17,6 +18,15 @@ class ClusterConfigTest {
   private static ConfigException refusal(String text) {
     return catchThrowableOfType(
         ConfigException.class, () -> ConfigReader.parse("t", text, ClusterConfig::read));
+  }
+
+  @Test
+  void aFileThatSaysNothingGetsCurrentReadsAndKeepsExpiredVersions() throws ConfigException {
+    ClusterConfig.Common common =
+        ConfigReader.parse("t", FIRST, ClusterConfig::read).config().common();
+
+    assertThat(common.consistency()).isEqualTo(Consistency.STRONG);
+    assertThat(common.expiryKeepsVersions()).isTrue();
   }
 
   @Test

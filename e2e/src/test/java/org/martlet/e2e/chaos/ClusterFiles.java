@@ -221,6 +221,8 @@ final class ClusterFiles {
           hash_suffix = "%s"
           secret = "%s"
           ring_directory = "rings"
+          consistency = "available"
+          expiry_keeps_versions = false
           format = %d
           """
                   .formatted(HASH_SUFFIX, SECRET, DeviceIdentity.FORMAT_VERSION)

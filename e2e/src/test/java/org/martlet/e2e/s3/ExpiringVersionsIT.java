@@ -20,8 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 
-/// What an expiry does to versions: in a cluster whose files say nothing about it, and in a new
-/// one.
+/// What an expiry does to versions: with each value of `expiry_keeps_versions`.
 @Tag("features")
 class ExpiringVersionsIT {
   private static final String SETTING = "expiry_keeps_versions = true\n";
@@ -154,7 +153,7 @@ class ExpiringVersionsIT {
     Path file = data.resolve("etc/cluster.toml");
     String ofNewCluster = Files.readString(file);
     assertThat(ofNewCluster).contains(SETTING);
-    Files.writeString(file, ofNewCluster.replace(SETTING, ""));
+    Files.writeString(file, ofNewCluster.replace(SETTING, "expiry_keeps_versions = false\n"));
     String stored;
     try (UpMachine cluster = up(NO_EXPIRER)) {
       create("/old");

@@ -86,6 +86,8 @@ abstract class NodeCase {
           hash_suffix = "of the test"
           secret = "a secret of the test that is long"
           ring_directory = "."
+          consistency = "available"
+          expiry_keeps_versions = false
           [[storage_policy]]
           index = 0
           name = "gold"

@@ -26,7 +26,7 @@ public record S3Config(
     boolean uniqueNames,
     boolean encryptedDisks) {
   public static final S3Config DEFAULT =
-      new S3Config(true, List.of(), "us-east-1", List.of(), OptionalInt.empty(), false, false);
+      new S3Config(true, List.of(), "us-east-1", List.of(), OptionalInt.empty(), true, false);
 
   public S3Config {
     domains = domains.stream().map(domain -> domain.toLowerCase(Locale.ROOT)).toList();
