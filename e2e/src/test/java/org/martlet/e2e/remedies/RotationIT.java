@@ -122,9 +122,9 @@ class RotationIT extends RemedyCase {
         clients::get,
         () -> {
           first().paste("martlet cluster change-secret --keep-old 0s --sealing-key");
-          first().paste(backUp);
           assertThat(early.head("/photos").statusCode()).isEqualTo(204);
           clients.set(logInEverywhere());
+          first().paste(backUp);
           for (MountedMachine machine : machines) {
             Waiting.await(
                 "the end of the old secret",
