@@ -15,6 +15,7 @@ import org.martlet.proxyserver.s3.acl.Access;
 import org.martlet.proxyserver.s3.acl.AclFields;
 import org.martlet.proxyserver.s3.acl.Grantees;
 import org.martlet.proxyserver.s3.error.ErrorCode;
+import org.martlet.proxyserver.s3.error.S3Errors;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.proxyserver.s3.lock.LockSetting;
 import org.martlet.proxyserver.s3.settings.OwnershipSetting;
@@ -156,8 +157,8 @@ final class Buckets {
     }
     Optional<StoragePolicy> policy = header.flatMap(containers::offeredPolicy);
     if (policy.isEmpty() && !header.orElse("").isEmpty()) {
-      throw new S3Exception(
-          ErrorCode.INVALID_ARGUMENT, STORAGE_POLICY + " must name a storage policy of /info.");
+      throw S3Errors.invalidArgument(
+          STORAGE_POLICY, header.get(), STORAGE_POLICY + " must name a storage policy of /info.");
     }
     return policy;
   }

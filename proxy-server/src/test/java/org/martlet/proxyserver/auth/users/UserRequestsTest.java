@@ -167,7 +167,7 @@ class UserRequestsTest {
     assertThat(one.accessKeys.find(key.key().id())).isPresent();
     one.ask("DELETE", USERS + "/test:ann", "");
     assertThat(one.accessKeys.find(key.key().id())).isEmpty();
-    assertThat(cluster.keys.all).isEmpty();
+    assertThat(cluster.keys.all.keySet()).singleElement().asString().contains("/REVOKED/");
     one.add("test:ann", "");
     cluster.now = cluster.now.plusSeconds(10);
     assertThat(two.accessKeys.find(key.key().id())).isEmpty();
