@@ -1,6 +1,7 @@
 package org.martlet.storageservice;
 
 import java.util.Optional;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.container.Caller;
@@ -13,10 +14,12 @@ import org.martlet.storageservice.seal.Seals;
 /// The layer that finds encrypted segments behind an unencrypted manifest.
 final class EncryptedSegmentSearch extends ObjectLayer {
   private final StorageCluster cluster;
+  private final ListingPages pages;
 
-  EncryptedSegmentSearch(Objects below, StorageCluster cluster) {
+  EncryptedSegmentSearch(Objects below, StorageCluster cluster, ListingPages pages) {
     super(below);
     this.cluster = cluster;
+    this.pages = pages;
   }
 
   @Override
@@ -26,7 +29,7 @@ final class EncryptedSegmentSearch extends ObjectLayer {
     }
     ManifestReader.ReferentVisitor<ObjectPath> encrypted =
         (name, head) -> Optional.of(name).filter(any -> Seals.areIn(head.attributes()));
-    var manifests = new ManifestReader(cluster, caller);
+    var manifests = new ManifestReader(cluster, pages, caller);
     return manifests.findReferent(found.path(), found.head(), encrypted).isPresent();
   }
 }

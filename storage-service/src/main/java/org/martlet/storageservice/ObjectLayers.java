@@ -152,7 +152,7 @@ public record ObjectLayers(
     StaticLargeObjects joined =
         new StaticLargeObjects(
             dynamic, heap, holds::during, path -> access.sourceOf(access.containerOf(path)));
-    Objects marked = new MarkedEtags(new EncryptedSegmentSearch(joined, cluster), access);
+    Objects marked = new MarkedEtags(new EncryptedSegmentSearch(joined, cluster, pages), access);
     Objects uppermost = new FieldCheckedObjects(new ReferringObjects(marked, access));
     ObjectRegisters registers = new ObjectRegisters(linked, plain, writer);
 

@@ -73,6 +73,9 @@ public final class FakeServers implements HttpClient {
 
   /// A container's listing: whatever any device keeps, of the names that begin with the prefix.
   Response list(Request request, String container) {
+    if (request.method().equals("HEAD")) {
+      return Response.empty(204);
+    }
     Map<String, String> query = new TreeMap<>();
     for (String pair : request.rawQuery().split("&")) {
       String[] parts = pair.split("=", 2);

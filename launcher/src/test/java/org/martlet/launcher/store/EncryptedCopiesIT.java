@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.martlet.common.config.ConfigRole;
 import org.martlet.launcher.store.steps.OpenSite;
 import org.martlet.launcher.store.world.Answer;
 import org.martlet.launcher.store.world.Call;
@@ -65,6 +67,29 @@ class EncryptedCopiesIT {
       }
     }
     assertNoPlainText();
+  }
+
+  @Test
+  void theCopyOfAnExpiredLargeObjectIsEncrypted() throws IOException {
+    site.stop();
+    site.site
+        .first()
+        .home
+        .edit(ConfigRole.PROXY_SERVER, toml -> toml.set("client_api", "allow_open_expired", true));
+    site.start();
+    site.must(
+        Call.swift("PUT", "/from/expired")
+            .with("X-Object-Manifest", "from/s/")
+            .with("X-Delete-After", 5));
+    world.leap(Duration.ofSeconds(6));
+
+    site.must(
+        Call.swift("COPY", "/from/expired")
+            .with("Destination", "/copies/rescued")
+            .with("X-Open-Expired", true)
+            .with("X-Delete-After", 3600));
+
+    assertThat(site.must(Call.s3("GET", "/copies/rescued")).header(SSE)).isPresent();
   }
 
   @Test

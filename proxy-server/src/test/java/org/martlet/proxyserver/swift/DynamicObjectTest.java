@@ -198,7 +198,8 @@ class DynamicObjectTest {
 
   @Test
   void aCopyHoldsTheWholeContent() throws Exception {
-    fixture.call("COPY", "d/large", Body.empty(), "Destination", "d/flat");
+    Response copied = fixture.call("COPY", "d/large", Body.empty(), "Destination", "d/flat");
+    assertThat(copied.status()).as(text(copied)).isEqualTo(201);
     Response flat = fixture.call("GET", "d/flat", Body.empty());
     assertThat(flat.headers().contains("X-Object-Manifest")).isFalse();
     assertThat(text(flat)).isEqualTo("one,three,four");

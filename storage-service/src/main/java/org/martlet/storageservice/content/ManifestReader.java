@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.Hedging;
+import org.martlet.clusterclient.backend.ListingPages;
 import org.martlet.clusterclient.backend.ObjectQuery;
 import org.martlet.clusterclient.backend.Placement;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -47,6 +48,7 @@ import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.FewAtOnce;
 import org.martlet.storageservice.container.Listing;
 import org.martlet.storageservice.container.ListingPart;
+import org.martlet.storageservice.container.ObjectVisibility;
 import org.martlet.storageservice.large.DynamicLargeObjects.Prefix;
 import org.martlet.storageservice.object.Symlink;
 
@@ -61,11 +63,17 @@ public final class ManifestReader {
   private static final int AT_ONCE = 8;
 
   private final StorageCluster cluster;
+  private final ListingPages pages;
   private final Caller caller;
   private final Hedging hedging = new Hedging(Duration.ofMillis(50), Duration.ofSeconds(1));
   private final Map<ObjectPath, OptionalInt> policies = new ConcurrentHashMap<>();
 
   public ManifestReader(StorageCluster cluster, Caller caller) {
+    this(cluster, new MajorityPages(cluster), caller);
+  }
+
+  public ManifestReader(StorageCluster cluster, ListingPages pages, Caller caller) {
+    this.pages = pages;
     this.cluster = cluster;
     this.caller = caller;
   }
@@ -258,7 +266,7 @@ public final class ManifestReader {
       throws InterruptedException {
     BackendRequest request =
         BackendRequest.of(method, container, new Headers(), caller.transactionId());
-    BackendAnswer answer = new MajorityPages(cluster).read(request.withQuery(query), false);
+    BackendAnswer answer = pages.read(request.withQuery(query), false);
     if (answer.isSuccess()) {
       return Optional.of(new Listing(answer.headers(), answer.body()));
     }
@@ -281,7 +289,8 @@ public final class ManifestReader {
 
   private BackendAnswer read(boolean withBody, ObjectPath path, int policy, Selection selection)
       throws InterruptedException {
-    Headers headers = selection.encode(Timestamp.of(caller.at()), false);
+    boolean opensExpired = caller.visibility() != ObjectVisibility.CURRENT;
+    Headers headers = selection.encode(Timestamp.of(caller.at()), opensExpired);
     BackendRequest request =
         BackendRequest.read(withBody, headers, path, policy, caller.transactionId());
     Placement placement = cluster.place(path, policy);
