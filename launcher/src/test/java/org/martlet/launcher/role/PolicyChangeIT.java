@@ -129,10 +129,13 @@ class PolicyChangeIT extends NodeCase {
         "AUTH_mixed",
         ListingAttributes.LIFECYCLE,
         "id=r&on=true&form=single&less=999999&to=COLD.from.1");
-    Waiting.await("four transitions", () -> get(c + "?format=json").split("COLD").length == 5);
+    // No size filter matches the link and the dynamic manifest.
+    Waiting.await("two transitions", () -> get(c + "?format=json").split("COLD").length == 3);
 
     assertThat(List.of("/o", "/static", "/link", "/dynamic", "/hidden?version-id=null"))
         .allMatch(name -> get(c + name).equals(LARGE));
+    assertThat(List.of("link", "dynamic"))
+        .noneMatch(name -> get(c + "?format=json&prefix=" + name).contains("COLD"));
     assertThat(request("GET", "/v1" + c + "/hidden", "").statusCode()).isEqualTo(404);
     assertThat(send("HEAD", c + "/o", "").headers().firstValue("X-Delete-At"))
         .contains("9000000000");
