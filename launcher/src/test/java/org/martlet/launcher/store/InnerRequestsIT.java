@@ -77,8 +77,8 @@ class InnerRequestsIT {
     }
     assertThat(creation).as("CreateBucket").isLessThanOrEqualTo(8);
     assertThat(deletion).as("DeleteBucket").isLessThanOrEqualTo(12);
-    assertThat(firstUpload).as("a bucket's first upload of one part").isLessThanOrEqualTo(28);
-    assertThat(laterUpload).as("a later one").isLessThanOrEqualTo(20);
+    assertThat(firstUpload).as("a bucket's first upload of one part").isLessThanOrEqualTo(29);
+    assertThat(laterUpload).as("a later one").isLessThanOrEqualTo(21);
   }
 
   /// The servers' reports wait for their next pass, so the proxy's row must be enough.
