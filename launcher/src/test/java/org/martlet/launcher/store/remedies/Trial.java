@@ -22,6 +22,8 @@ import org.martlet.launcher.store.world.World;
 /// Plays one cell: the damage, two days of service, and the manual's remedies in their order. It
 /// goes on after a broken promise, so that one form does not hide the verdict on another.
 final class Trial {
+  private static final String DYNAMIC = "dynamic-large.bin";
+
   private final Cell cell;
   private final StoredState state;
   private final World world;
@@ -102,12 +104,29 @@ final class Trial {
       Answer answer = operator.send(StoredState.list(bucket));
       isWhole &= answer.isSuccess();
       if (answer.status() == 404
-          || (answer.isSuccess() && !StoredState.rows(answer).equals(state.rowsAt(site, bucket)))) {
+          || (answer.isSuccess()
+              && !StoredState.rows(answer).equals(expectedRows(bucket, answer)))) {
         broken.put("every answer is right or an error", "the listing of " + bucket);
         tell(state.rowsAt(site, bucket) + " is listed as " + StoredState.rows(answer));
       }
     }
     return isWhole;
+  }
+
+  /// Only its manifest leads to the segments of a dynamic large object. While that cannot be read,
+  /// the object may be listed with the size 0.
+  private List<String> expectedRows(String bucket, Answer listing) {
+    List<String> rows = new ArrayList<>(state.rowsAt(site, bucket));
+    List<String> listed = StoredState.rows(listing);
+    int name = rows.indexOf(DYNAMIC);
+    int size = name + 3;
+    if (name >= 0 && listed.size() == rows.size() && listed.get(size).equals("0")) {
+      Call manifest = Call.swift("HEAD", bucket + "/" + DYNAMIC + "?multipart-manifest=get");
+      if (!operator.send(manifest).isSuccess()) {
+        rows.set(size, "0");
+      }
+    }
+    return rows;
   }
 
   /// The reads let the server meet the damage. What it reports of that may wait for a service.
