@@ -12,7 +12,8 @@ import { getDocument, header, headersOf, post, putDocument } from './stored.js';
 
 const EVERYBODY = '.r:*';
 const PUBLIC = /^(\.s3:)?\.(r:|rlistings$|authenticated$)/;
-const NAMES = 'With commas between: account:user, an account for all its users, or a group. After .s3: a reader may only list.';
+const NAMES = 'With commas between: account:user, an account for all its users, or a group. '
+  + 'After .s3: a reader may only list.';
 
 /** @type {Record<string, string>} */
 const OPEN = {
