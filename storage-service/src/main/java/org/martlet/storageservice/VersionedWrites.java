@@ -58,12 +58,21 @@ final class VersionedWrites extends ObjectLayer {
     ContainerInfo container = access.writable(caller, path, object.attributes());
     Archive.refuseCustomerKey(container, object.encryption());
     Optional<Archive> archive = Archive.of(container);
-    if (archive.isPresent() && !object.condition().equals(Optional.of(WriteCondition.ABSENT))) {
+    boolean onlyCreates = object.condition().equals(Optional.of(WriteCondition.ABSENT));
+    if (archive.isPresent() && !onlyCreates) {
       access.sourceOf(container).bringCurrent(caller, path);
       checkEarly(new FollowUp(caller), path, object.condition());
       keep(new FollowUp(caller), path, archive.get());
     }
-    return below.write(caller, path, object, body);
+    try {
+      return below.write(caller, path, object, body);
+    } catch (Failure failure) {
+      // Swift reports that the name is taken before it looks at the body.
+      if (onlyCreates && failure.kind() == Failure.Kind.WRONG_DIGEST) {
+        checkEarly(new FollowUp(caller), path, object.condition());
+      }
+      throw failure;
+    }
   }
 
   @Override
