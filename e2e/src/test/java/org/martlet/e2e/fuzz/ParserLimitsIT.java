@@ -136,6 +136,8 @@ class ParserLimitsIT {
         swift
             .request("PUT /api/v1/realms/" + SwiftParsers.SYNC_REALM)
             .body(realm.formatted(SwiftParsers.SYNC_KEY, machine.url())));
+    // Strangers reach the bucket only if it has claimed its name, as CreateBucket does.
+    must(S3Parsers.signed(new S3Signer(), "PUT /plain", Map.of(), ""));
     must(
         swift
             .request("PUT " + SwiftParsers.ACCOUNT + "/plain")
