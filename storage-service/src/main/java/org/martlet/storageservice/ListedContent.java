@@ -54,7 +54,7 @@ public final class ListedContent {
     this.containers = containers;
   }
 
-  /// The same rows in their order. Only those with [S3Row#isIndirect] cost requests.
+  /// Completes rows, and keeps their order. Only those with [S3Row#isIndirect] cost requests.
   public List<S3Row> resolve(Caller caller, ObjectPath bucket, List<S3Row> rows)
       throws InterruptedException {
     Map<S3Row, S3Row> resolved = new ConcurrentHashMap<>();

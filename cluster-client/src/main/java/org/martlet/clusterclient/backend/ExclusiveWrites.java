@@ -77,7 +77,7 @@ public final class ExclusiveWrites {
       return command.at(at).withClaimed(clocks.distinct().toList());
     }
 
-    /// The same promise for a change that completes the state which it has found, with its clock.
+    /// Returns this claim for a change that completes the state which it has found, with its clock.
     public Claim completing() {
       return new Claim(seen, seen, current, isSettled, promises);
     }

@@ -57,7 +57,7 @@ public record S3Row(
     return with(bytes, etag, id, isIndirect);
   }
 
-  /// The same row with what a read of the object has shown.
+  /// Returns this row with the size and the ETag that a read of the object has shown.
   public S3Row withContent(long size, String tag, boolean indirect) {
     return with(size, tag, foreignId, indirect);
   }

@@ -179,10 +179,8 @@ public final class LogDeviceStore implements DeviceStore {
     this.committerThread.setName("commit-" + name);
   }
 
-  /// Opens a device that has an identity ([DeviceIdentity#create]).
-  ///
-  /// @throws DeviceRefused if this device may not be opened here and now
-  /// @throws IOException if the disk or the index fails
+  /// Opens a device that has an identity ([DeviceIdentity#create]). It fails with [DeviceRefused]
+  /// if the device may not be opened here and now, and otherwise if the disk or the index fails.
   public static LogDeviceStore open(DeviceStoreConfig config, StoreEnvironment given)
       throws IOException {
     return open(config, given, new OpeningProgress(), DiskBudget.unshared());
