@@ -1,4 +1,4 @@
-# Runs the gate and each suite in a job of its own: every night, on request, and before a release. See CONTRIBUTING.md.
+# Runs the gate and each suite in a job of its own: every night, on request, and before a release. See docs/internals/releasing.md.
 name: all tests
 
 on:

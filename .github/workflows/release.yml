@@ -1,5 +1,5 @@
 # Publishes a release when a tag such as v1.2.3 is pushed: the files of packaging/release on the repository's page of
-# releases, the images and the chart in the registry that the repository's variable REGISTRY names. See CONTRIBUTING.md.
+# releases, the images and the chart in the registry that the repository's variable REGISTRY names. See docs/internals/releasing.md.
 name: release
 
 on:

@@ -1,4 +1,4 @@
-# Publishes the manual of main on GitHub Pages, once the repository's variable PAGES is "true". See CONTRIBUTING.md.
+# Publishes the manual of main on GitHub Pages, once the repository's variable PAGES is "true". See docs/internals/releasing.md.
 name: site
 
 on:

@@ -1,4 +1,4 @@
-# One job of .ci/run, for the other workflows. See CONTRIBUTING.md.
+# One job of .ci/run, for the other workflows. See docs/internals/releasing.md.
 name: test
 
 on:
