@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Version {
   /// The generation of the protocol between the servers, proxies and commands of one cluster. Peers
   /// of different generations refuse each other. Raise it when a release changes a message.
-  public static final int GENERATION = 8;
+  public static final int GENERATION = 9;
 
   /// In the launcher's jar. Maven writes the commit into it, and so does `git archive`.
   private static final String COMMIT = "/org/martlet/commit.txt";
