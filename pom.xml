@@ -322,6 +322,11 @@
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
@@ -564,6 +569,19 @@
                   </bannedImports>
                   <exclusions>
                     <exclusion>org.martlet.common.kv.**</exclusion>
+                  </exclusions>
+                </RestrictImports>
+                <RestrictImports>
+                  <reason>org.bouncycastle is used in two packages only: packaging/pack ships just the parts that they load</reason>
+                  <basePackages>
+                    <basePackage>org.martlet.**</basePackage>
+                  </basePackages>
+                  <bannedImports>
+                    <bannedImport>org.bouncycastle.**</bannedImport>
+                  </bannedImports>
+                  <exclusions>
+                    <exclusion>org.martlet.common.tls.**</exclusion>
+                    <exclusion>org.martlet.proxyserver.minio.cipher.**</exclusion>
                   </exclusions>
                 </RestrictImports>
               </rules>

@@ -58,7 +58,7 @@
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
-      <!-- Only its bzip2 decoder, for archives that clients upload. -->
+      <!-- Its decoders of bzip2 and of tar headers, for archives that clients upload. -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
