@@ -78,11 +78,6 @@ securityContext:
 {{- .Values.memory }}
 {{- end }}
 
-{{/* With --reuse-values, the values of an older chart lack it. */}}
-{{- define "martlet.stopWait" -}}
-{{ ternary .Values.stopWaitSeconds 86400 (hasKey .Values "stopWaitSeconds") | int }}
-{{- end }}
-
 {{- define "martlet.claim" -}}
 accessModes: [ReadWriteOnce]
 resources: {requests: {storage: {{ quote .size }}}}

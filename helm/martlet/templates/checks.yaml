@@ -40,12 +40,3 @@
 {{- if and (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "home-%s" $next)) (ne $confirmed (int .Values.replicas)) }}
 {{- fail (printf "replicas is %v, but the claims of %s exist and may have data: raise replicas, or empty the last pods with martlet cluster remove and apply, and set podsAreRemoved=%v; see docs/run/kubernetes.md" .Values.replicas $next .Values.replicas) }}
 {{- end }}
-
-{{- /* The pods of an older chart stop without asking. */}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "martlet.name" .) }}
-{{- $asks := dig "lifecycle" "preStop" "exec" false (first .spec.template.spec.containers) }}
-{{- $ready := dig "status" "readyReplicas" 0 . | int }}
-{{- if and (not $asks) (gt $ready 0) (lt $ready (int .spec.replicas)) (ne (include "martlet.stopWait" $) "0") }}
-{{- fail (printf "only %d of %v pods are ready, so restarting one more could fail requests: repair them first, or set stopWaitSeconds=0 for this upgrade" $ready .spec.replicas) }}
-{{- end }}
-{{- end }}

@@ -2,7 +2,7 @@
 {{- $domain := include "martlet.domain" . }}
 {{- $service := printf "%s.%s" $name .Release.Namespace }}
 {{- $disks := untilStep 1 (int (add1 .Values.disks.count)) 1 }}
-{{- $stopWait := include "martlet.stopWait" . }}
+{{- $stopWait := int .Values.stopWaitSeconds }}
 {{- $places := dict "zone" (.Values.zones | default dict) "region" (.Values.regions | default dict) }}
 {{- $fast := .Values.fast | default dict }}
 {{- $ownPods := dict "matchLabels" (include "martlet.serverLabels" . | fromYaml) }}

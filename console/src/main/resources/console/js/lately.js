@@ -26,7 +26,7 @@ function Proxies({ proxies }) {
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Proxies"><table class="plain"><thead><tr><th>Proxy</th><th class="num">Requests</th><th class="num">Failed</th><th class="num">Reads within</th></tr></thead>
     <tbody>${proxies.map(({ address, fault, since }) => html`<tr><td>${address}</td>${since
       ? html`<td class="num">${since.requests.toLocaleString()}</td><td class="num">${since.failed.toLocaleString()}</td><td class="num">${since.read_millis === null ? '–' : `${since.read_millis.toLocaleString()} ms`}</td>`
-      : html`<td colspan="3" class=${fault ? 'name wrong' : 'name soft'}>${fault ? 'does not answer' : 'runs an older version, which does not count them'}</td>`}</tr>`)}</tbody></table></div>`;
+      : html`<td colspan="3" class=${fault ? 'name wrong' : 'name soft'}>${fault ? 'does not answer' : 'reports them only if backend_auth is hmac'}</td>`}</tr>`)}</tbody></table></div>`;
 }
 
 function Figures({ requests, failed, read_millis: reads, free_bytes: free, proxies }) {

@@ -53,7 +53,7 @@ function explain({ account, bucket }, policy, { as, action, key = '', facts = ''
 }
 
 /**
- * What has less effect than it seems to. A proxy of an earlier release knows no warnings.
+ * What has less effect than it seems to. If the request fails, no warning is shown.
  * @param {Bucket} target
  * @param {string} policy
  * @returns {Promise<string[]>}

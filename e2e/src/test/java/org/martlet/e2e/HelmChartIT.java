@@ -37,13 +37,8 @@ class HelmChartIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "replicas=3, 86400",
-    "stopWaitSeconds=null, 86400",
-    "stopWaitSeconds=2000000, 2000000",
-    "stopWaitSeconds=0, 0"
-  })
-  void aPodAsksBeforeItStopsAlsoWithTheValuesOfAnOlderChart(String values, int seconds) {
+  @CsvSource({"replicas=3, 86400", "stopWaitSeconds=2000000, 2000000", "stopWaitSeconds=0, 0"})
+  void aPodAsksBeforeItStops(String values, int seconds) {
     assertThat(succeeds(helm("template", values, "-s", "templates/servers.yaml")))
         .contains(
             "martlet cluster may-stop --wait --reserve",

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.control.api.ClusterFacts;
 import org.martlet.proxyserver.auth.Authentication;
 import org.martlet.proxyserver.auth.Authenticator;
 import org.martlet.proxyserver.auth.ReloadableAuth;
@@ -14,7 +13,6 @@ import org.martlet.proxyserver.auth.TempAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.manage.Administration;
-import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.auth.operator.SignedByCluster;
 import org.martlet.proxyserver.auth.session.TemporaryKeys;
 import org.martlet.proxyserver.front.Filter;
@@ -88,7 +86,7 @@ record AccessControl(
         around.clock());
   }
 
-  Administration administration(ClusterFacts cluster) {
+  Administration administration() {
     return Administration.of(
         stored.users(),
         users(),
@@ -97,8 +95,7 @@ record AccessControl(
         stored.removed(),
         sessions.federation()::isExternal,
         authorizer,
-        clock,
-        new ReleaseGuard(cluster::refusal));
+        clock);
   }
 
   /// Martlet's own users.
@@ -143,10 +140,10 @@ record AccessControl(
   }
 
   /// Answers the calls of STS and IAM.
-  QueryEndpoint query(S3Config config, ClusterFacts cluster) {
+  QueryEndpoint query(S3Config config) {
     StsApi sts = new StsApi(temporary, sessions.federation(), sessions.guesses(), authorizer);
     return new QueryEndpoint(
-        List.of(sts, new IamApi(administration(cluster))),
+        List.of(sts, new IamApi(administration())),
         signatures(config),
         authorizer,
         users()::countWrongKey);

@@ -21,7 +21,6 @@ import org.martlet.proxyserver.auth.federation.IdentityCheck;
 import org.martlet.proxyserver.auth.federation.IdentityRequests;
 import org.martlet.proxyserver.auth.keystone.KeystoneAuth;
 import org.martlet.proxyserver.auth.manage.Administration;
-import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.auth.operator.AuditRequests;
 import org.martlet.proxyserver.auth.operator.EncryptionRequests;
 import org.martlet.proxyserver.auth.operator.TraceRequests;
@@ -67,7 +66,7 @@ final class JsonRoutes {
             services.cache());
     List<Route<?, ?, ?>> routes = new ArrayList<>(ofBuckets(services, jobs, process));
     routes.addAll(ofAccess(services, access, warnings, threads));
-    routes.addAll(ofCredentials(access, warnings, process));
+    routes.addAll(ofCredentials(access, warnings));
     GivenNames names = new GivenNames(access.users()::accountPrefixes, config.constraints());
     routes.addAll(ClusterRoutes.of(process.cluster(), services, reloadable.rules(), names));
     routes.addAll(new SourceRequests(services).routes());
@@ -79,8 +78,7 @@ final class JsonRoutes {
         new RemoteRequests(
                 services,
                 Remotes.Uses.either(jobs.imports()::useOf, services.mirrors()::useOf),
-                names,
-                new ReleaseGuard(process.cluster()::refusal))
+                names)
             .routes());
     routes.addAll(new ImportRequests(jobs.imports(), services.remotes(), names).routes());
     routes.addAll(
@@ -146,9 +144,8 @@ final class JsonRoutes {
   }
 
   /// The operations on users, groups, keys and policies.
-  private static List<Route<?, ?, ?>> ofCredentials(
-      AccessControl access, PolicyWarnings warnings, ProxyEnvironment process) {
-    Administration admin = access.administration(process.cluster());
+  private static List<Route<?, ?, ?>> ofCredentials(AccessControl access, PolicyWarnings warnings) {
+    Administration admin = access.administration();
     ReloadableAuth users = access.users();
     Federation federation = access.sessions().federation();
     return Stream.of(

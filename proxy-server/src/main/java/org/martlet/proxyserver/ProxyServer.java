@@ -223,9 +223,7 @@ public final class ProxyServer implements AutoCloseable {
     Filter httpsOnly = httpsOnly(config, process);
     return new Dispatcher.Apis(
         Filter.chain(List.of(log, httpsOnly), s3),
-        Filter.chain(
-            List.of(log, httpsOnly, new CatchErrors()),
-            access.query(config.s3(), process.cluster())),
+        Filter.chain(List.of(log, httpsOnly, new CatchErrors()), access.query(config.s3())),
         Filter.chain(List.of(log, httpsOnly, new CatchErrors(MinioAdminApi::error)), minio),
         swift,
         json,
@@ -241,7 +239,7 @@ public final class ProxyServer implements AutoCloseable {
       OperatorRules rules) {
     return new MinioAdminApi(
         access.signatures(config.s3()),
-        access.administration(process.cluster()),
+        access.administration(),
         new QuotaService(services, rules),
         new UsageService(services),
         process.cluster(),

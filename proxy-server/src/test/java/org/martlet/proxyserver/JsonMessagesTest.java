@@ -71,17 +71,6 @@ class JsonMessagesTest {
     TYPES.forEach(Golden::roundTrip);
   }
 
-  @Test
-  void whatAnEarlierProxyDoesNotTellIsNotThere() {
-    assertThat(without("made-user", "disabled", UserRequests.User.class).disabled()).isFalse();
-    assertThat(without("made-key", "disabled", KeyRequests.Made.class).key().disabled()).isFalse();
-    assertThat(without("key-page", "max_per_user", KeyRequests.Page.class).maxPerUser()).isEmpty();
-    assertThat(
-            without("identity-of-owner", "account_prefixes", IdentityOverview.class)
-                .accountPrefixes())
-        .isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "explanation, allowed",
@@ -89,6 +78,8 @@ class JsonMessagesTest {
     "key-page, keys",
     "key-page, read_only",
     "user-page, groups",
+    "made-user, disabled",
+    "made-key, disabled",
     "policies, users",
     "disabled-groups, disabled",
     "identity-check, works",
@@ -100,7 +91,7 @@ class JsonMessagesTest {
   }
 
   @Test
-  void requestsLeaveOutWhatAnEarlierProxyWouldRefuse() {
+  void requestsLeaveOutWhatIsNotAskedFor() {
     assertThat(Json.text(new NewUser("a:b", List.of(), Optional.empty(), false, false)))
         .isEqualTo("{\"keep_access_keys\":false,\"groups\":[],\"user\":\"a:b\"}");
     assertThat(

@@ -16,7 +16,6 @@ import org.martlet.control.change.DiskSurvey;
 import org.martlet.control.change.LoneMachine;
 import org.martlet.control.change.Plan;
 import org.martlet.control.change.Rollout;
-import org.martlet.control.change.UsualPartPowers;
 import org.martlet.control.change.UsualReplicas;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
@@ -94,11 +93,8 @@ public final class ApplyCommand extends PortableCommand {
     checkOptions();
     Optional<ErasureWish> policy = erasure.wish();
     UsualReplicas usualReplicas = new UsualReplicas(cluster);
-    UsualPartPowers usualPowers = new UsualPartPowers(client);
     UnaryOperator<Layout> wished =
-        layout ->
-            withPartPower(
-                wished(layout, policy, cluster.config().policies(), usualReplicas), usualPowers);
+        layout -> withPartPower(wished(layout, policy, cluster.config().policies(), usualReplicas));
     PrintWriter progress = json ? err : out;
     LayoutStore usual = LoneMachine.store(cluster, client);
     LayoutStore store = force ? usual.withoutMajority() : usual;
@@ -183,9 +179,9 @@ public final class ApplyCommand extends PortableCommand {
     }
   }
 
-  private Layout withPartPower(Layout layout, UsualPartPowers usual) {
+  private Layout withPartPower(Layout layout) {
     try {
-      return partPower == null ? usual.in(layout) : PartPowers.chosen(layout, partPower);
+      return partPower == null ? PartPowers.raised(layout) : PartPowers.chosen(layout, partPower);
     } catch (IllegalArgumentException e) {
       throw new UserMistake("--part-power: " + e.getMessage(), e);
     }

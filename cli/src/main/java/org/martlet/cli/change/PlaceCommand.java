@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.martlet.control.change.LoneMachine;
-import org.martlet.control.change.Releases;
 import org.martlet.control.cluster.Cluster;
-import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Location;
@@ -44,9 +42,7 @@ public final class PlaceCommand extends LayoutCommand {
     if (zone == null && region == null) {
       throw new UserMistake("say where the machines are: give --zone, --region, or both");
     }
-    LayoutStore store = LoneMachine.store(cluster, client);
-    Releases.requireRegions(client, store.read());
-    Layout layout = store.change(this::placed);
+    Layout layout = LoneMachine.store(cluster, client).change(this::placed);
     List<String> pending = Pending.of(layout).lines();
     out.println(
         pending.isEmpty() ? "Nothing is pending." : "Pending: " + String.join("; ", pending) + ".");

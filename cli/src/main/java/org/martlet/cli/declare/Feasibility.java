@@ -38,14 +38,7 @@ record Feasibility(Plan plan, Target target) {
             policy,
             classes,
             account.plannedBuckets());
-    try {
-      plan.api().call(StorageCheck.CHECK, question);
-    } catch (Refused e) {
-      // Proxies of earlier releases do not know the request.
-      if (e.status() == 409 || e.status() == 503) {
-        throw e;
-      }
-    }
+    plan.api().call(StorageCheck.CHECK, question);
   }
 
   void check(Step step) throws Refused {

@@ -129,12 +129,6 @@ record LocalServers(NodeClient client) {
       case 204, 404 -> false;
       // Only this answer may be lost, while the server goes on.
       case 0 -> !(state(server, bay.name()) instanceof State.Silent);
-      // The storage API takes the path for that of an object.
-      case 400 ->
-          throw new UserMistake(
-              server
-                  + " runs an earlier release, which opens disks only when it starts, and closes"
-                  + " them when it stops: restart it");
       default -> throw new UserMistake(server + ": " + answer.fault());
     };
   }

@@ -94,8 +94,8 @@ final class SegmentLines {
     if (!json && removed.left() > 0) {
       out.println(
           Words.count(removed.left())
-              + " stay for now: a request may use them, or a server has just started, is away, or"
-              + " is of an older release. Try again later.");
+              + " stay for now: a request may use them, or a server has just started or is away."
+              + " Try again later.");
     }
   }
 

@@ -22,11 +22,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.control.api.Feature;
-import org.martlet.control.change.OlderServers;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
-import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.Platform;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.log.Logging;
@@ -186,14 +183,6 @@ public final class SegmentsCommand implements Callable<Integer> {
         HttpClient client =
             platform.transport().apply(known.client(loops, new SimpleMeterRegistry()))) {
       Duration patience = Duration.ofSeconds(timeout);
-      if (delete) {
-        new OlderServers(known, NodeClient.over(client, known, patience))
-            .refusal(Feature.SEGMENT_REMOVAL)
-            .ifPresent(
-                why -> {
-                  throw new UserMistake(why);
-                });
-      }
       CallEnvironment wire =
           new CallEnvironment(
               client,

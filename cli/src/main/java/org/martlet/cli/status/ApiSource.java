@@ -120,11 +120,7 @@ public final class ApiSource implements ClusterSource {
   }
 
   private static UserMistake mistake(UserApi.Refused refusal) {
-    return new UserMistake(
-        refusal.status() == 404
-            ? "this proxy is of an earlier release: run the command on a machine of the cluster"
-            : Sheet.shown(String.valueOf(refusal.getMessage())),
-        refusal);
+    return new UserMistake(Sheet.shown(String.valueOf(refusal.getMessage())), refusal);
   }
 
   @Override

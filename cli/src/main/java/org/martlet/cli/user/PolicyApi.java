@@ -84,7 +84,7 @@ public record PolicyApi(UserApi api, Optional<String> account) {
         .orElse(policy.warnings());
   }
 
-  /// @return empty if the proxy does not take the request, as one of an earlier release
+  /// @return empty if the proxy refuses the request, for example because it is too large
   private Optional<List<String>> warnings(
       Holders holders, Optional<String> bucket, String policy, Planned planned) throws Refused {
     // A request is small: it has the names that are asked about, and one user for each kind.

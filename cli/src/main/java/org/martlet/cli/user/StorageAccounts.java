@@ -3,7 +3,7 @@ package org.martlet.cli.user;
 import java.util.List;
 import org.martlet.control.cluster.AccountNames;
 
-/// Asks a proxy for the [AccountNames]. That of an earlier release tells none.
+/// Asks a proxy for the [AccountNames].
 public final class StorageAccounts {
   private StorageAccounts() {}
 

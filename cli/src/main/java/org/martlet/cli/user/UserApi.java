@@ -251,11 +251,10 @@ public final class UserApi implements AutoCloseable {
         KeyRequests.Page::next);
   }
 
-  /// The most keys that a user can have, as far as the proxy tells.
+  /// The most keys that a user can have.
   public int maxKeys(String login) throws Refused {
     return call(KeyRequests.LIST, new KeyRequests.Query(Optional.of(login), "", Optional.of(1)))
-        .maxPerUser()
-        .orElse(Integer.MAX_VALUE);
+        .maxPerUser();
   }
 
   /// All users that the cluster stores.
@@ -327,7 +326,6 @@ public final class UserApi implements AutoCloseable {
         .disabled();
   }
 
-  /// None from a proxy of an earlier release.
   List<GroupRequests.Group> groups(String account) throws Refused {
     return all(
             GroupRequests.LIST,

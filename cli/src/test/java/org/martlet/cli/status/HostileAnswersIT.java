@@ -2,7 +2,6 @@ package org.martlet.cli.status;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +30,6 @@ import org.martlet.common.http.server.HttpServer;
 import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.http.wire.EventLoops;
 import org.martlet.common.http.wire.TestLoops;
-import org.martlet.common.job.Rate;
 import org.martlet.common.json.Json;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.Ring;
@@ -40,15 +37,12 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NewerRecord;
-import org.martlet.control.jobs.JobsPage;
-import org.martlet.control.jobs.Steering;
 import org.martlet.control.layout.Disk;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Ports;
 import org.martlet.control.recon.ClientFigures;
 import org.martlet.control.status.ClusterStatus;
-import org.martlet.control.status.JobSurvey;
 import org.martlet.control.status.StorageNodes;
 import org.martlet.control.status.Survey;
 import org.martlet.ringbuilder.cli.Paint;
@@ -237,9 +231,9 @@ class HostileAnswersIT {
   }
 
   @Test
-  void aProxyThatIsSilentIsAProblemAndAnOlderOneIsNot() throws Exception {
+  void aProxyThatIsSilentIsAProblemAndOneWithoutAReportIsNot() throws Exception {
     int node = listen(answering(GOOD.formatted("one")));
-    int old = listen(server -> CompletableFuture.completedFuture(Response.text(404, "what?")));
+    int unsigned = listen(server -> CompletableFuture.completedFuture(Response.text(404, "what?")));
     int strange = listen(answering("{\"clients\": {\"requests\": -5, \"reads\": {\"x\": 1}}}"));
     int silent;
     ClusterStatus status;
@@ -248,7 +242,7 @@ class HostileAnswersIT {
       taken.bind(new InetSocketAddress("127.0.0.1", 0));
       silent = taken.getLocalPort();
       try (StorageNodes nodes =
-          new StorageNodes(cluster(List.of(node), List.of(old, strange, silent)), PATIENCE)) {
+          new StorageNodes(cluster(List.of(node), List.of(unsigned, strange, silent)), PATIENCE)) {
         status = throughTheApi(new Survey(nodes, InstantSource.system()).take());
       }
     }
@@ -263,39 +257,6 @@ class HostileAnswersIT {
         .filteredOn(warning -> warning.problem().startsWith("it does not answer"))
         .extracting(ClusterStatus.Warning::about)
         .containsExactly("127.0.0.1:" + silent);
-  }
-
-  @Test
-  void aServerWithoutTheListOfJobsShowsItsServicesAndPausesOnlyReplication() throws Exception {
-    String work =
-        """
-        {"paused": true, "rings": {}, "holdings": [], "repairs": [], "services": [
-         {"service": "expirer", "done": 7, "left": 0, "errors": 0, "running": false}]}\
-        """;
-    List<String> posted = new CopyOnWriteArrayList<>();
-    int older =
-        listen(
-            server -> {
-              String path = server.request().rawPath();
-              if (server.request().method().equals("POST")) {
-                posted.add(path);
-              }
-              return path.startsWith(JobsPage.PATH)
-                  ? CompletableFuture.completedFuture(Response.empty(404))
-                  : answering(work).handle(server);
-            });
-    try (StorageNodes nodes = new StorageNodes(cluster(List.of(older)), PATIENCE)) {
-      JobSurvey survey = JobSurvey.take(nodes);
-      assertThat(JobSheet.of(survey.list().jobs()))
-          .containsPattern("expirer +idle +1 +7 items")
-          .containsPattern("repair +paused");
-      assertThat(survey.list().missing()).singleElement().asString().contains("no proxy");
-
-      assertThatThrownBy(() -> survey.steer(new Steering(Steering.Act.PAUSE, "expirer", Rate.NONE)))
-          .hasMessage("expirer cannot be paused: the server runs an older release");
-      survey.steer(new Steering(Steering.Act.RESUME, "replication", Rate.NONE));
-      assertThat(posted).containsExactly("/replication/resume");
-    }
   }
 
   /// As a command on another machine gets it.

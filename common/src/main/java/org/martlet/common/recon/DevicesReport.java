@@ -26,8 +26,7 @@ public record DevicesReport(List<Device> devices) {
   }
 
   /// @param reason why it does not work normally, if that is known
-  /// @param filling whether a device of listings has no vote yet; absent means no: older releases
-  ///     let all vote
+  /// @param filling whether a device of listings has no vote yet; absent for one of objects
   /// @param lastState of a device that does not answer
   /// @param waiting requests that wait for one of its threads
   /// @param movedAside corrupt databases of listings
@@ -67,14 +66,14 @@ public record DevicesReport(List<Device> devices) {
       return !requireNonNullElse(filling, false);
     }
 
-    /// Older releases do not tell, and let all vote.
+    /// Returns true for a device that is not open, too, because nothing is known about its data.
     public boolean votesIn(int policy) {
       List<Integer> policies = stored().votesIn();
       return policies == null || policies.contains(policy);
     }
   }
 
-  /// @param format on disk; 0 from older releases
+  /// @param format on disk
   /// @param faults by `operation.kind`
   /// @param quarantined objects, since the server's start
   /// @param queued changes that wait for their commit

@@ -22,23 +22,22 @@ import org.martlet.common.ring.Departure;
 ///
 /// @param rings by name
 /// @param holdings one for each device and ring
-/// @param fragments absent means none: a release without erasure coding
-/// @param waitingPartBytes of parts that are about to be removed; absent means none
+/// @param waitingPartBytes of parts that are about to be removed
 public record ReplicationReport(
     boolean paused,
     Map<String, RingState> rings,
     List<Holding> holdings,
-    @OrEmpty List<Fragments> fragments,
+    List<Fragments> fragments,
     List<RepairStatus> repairs,
     List<Service> services,
-    @OrEmpty long waitingPartBytes,
+    long waitingPartBytes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable KeptParts keptParts) {
   public static final String PATH = "/recon/martlet/replication";
 
-  /// Asks for a report whose lists are empty. Older releases ignore the query, and send all.
+  /// Asks for a report whose lists are empty.
   public static final String ONLY_RINGS = PATH + "?only=rings";
 
-  /// Asks for [#notable]; the same holds.
+  /// Asks for [#notable].
   public static final String ONLY_NOTABLE = PATH + "?only=notable";
 
   /// Without the holdings that have nothing to tell. Of those, the one of each ring stays whose
@@ -80,23 +79,19 @@ public record ReplicationReport(
         name, new RingState(-1, List.of(), List.of(), false, false, false, 0, Map.of()));
   }
 
-  /// @param departed absent means none: older releases only know their former servers
-  /// @param formerServers absent means none: a release that has no coded records
   /// @param settled whether all data of the process is where this version places it
   /// @param complete whether it has also compared its data with all peers
-  /// @param newcomers whether a device may count only together with a previous ring; absent means
-  ///     no: older releases have no such devices
-  /// @param previous how many previous rings the process keeps; absent means none, or an older
-  ///     release
+  /// @param newcomers whether a device may count only together with a previous ring
+  /// @param previous how many previous rings the process keeps; absent means none
   /// @param held by device, the partitions with old records that no primary knows, if nothing else
-  ///     keeps the process from being complete; absent means none, or an older release
+  ///     keeps the process from being complete; absent means none
   public record RingState(
       long version,
-      @OrEmpty List<Departed> departed,
-      @OrEmpty List<Server> formerServers,
+      List<Departed> departed,
+      List<Server> formerServers,
       boolean settled,
       boolean complete,
-      @OrEmpty boolean newcomers,
+      boolean newcomers,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int previous,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty Map<String, List<Integer>> held) {}
 
@@ -136,7 +131,6 @@ public record ReplicationReport(
     }
   }
 
-  /// @param peersDown absent means none
   public record Pass(
       long number,
       String phase,
@@ -145,7 +139,7 @@ public record ReplicationReport(
       @Nullable Long etaSeconds,
       @Nullable Instant lastComplete,
       List<String> waiting,
-      @OrEmpty List<PeerDown> peersDown) {}
+      List<PeerDown> peersDown) {}
 
   /// A device that does not answer to replication.
   ///
@@ -173,15 +167,14 @@ public record ReplicationReport(
 
   /// How far one device is with the ring of its pass.
   ///
-  /// @param delivered whether only a silent minority of primaries lacks what it hands over; absent
-  ///     means no
-  public record Handover(long version, boolean settled, @OrEmpty boolean delivered) {}
+  /// @param delivered whether only a silent minority of primaries lacks what it hands over
+  public record Handover(long version, boolean settled, boolean delivered) {}
 
   /// The repair of one device's fragments in one policy.
   ///
   /// @param bodies how many there are, by their number of fragments
-  /// @param unreached the primaries that this count has missed; absent means none
-  /// @param filled see [#isFilled]
+  /// @param unreached the primaries that this count has missed
+  /// @param filled whether the device has all fragments that the others could give
   public record Fragments(
       String device,
       int policy,
@@ -189,20 +182,14 @@ public record ReplicationReport(
       int needed,
       int total,
       SortedMap<Integer, Long> bodies,
-      @OrEmpty List<String> unreached,
-      @Nullable Boolean filled,
+      List<String> unreached,
+      boolean filled,
       long done,
       long left,
       @Nullable Long etaSeconds,
       long copied,
       long rebuilt,
-      long handedOver) {
-    /// Whether it has all that the others could give. With an older release, that takes a complete
-    /// pass that has left nothing.
-    public boolean isFilled(RingState ring) {
-      return requireNonNullElse(filled, ring.complete() && left == 0);
-    }
-  }
+      long handedOver) {}
 
   /// @param last as a text
   public record PeerFault(String peer, long count, String last) {}

@@ -1,6 +1,5 @@
 /// What storage servers report about their state, as records for writers and readers alike:
-/// `docs/internals/protocol/monitoring.md`. Each record says what it means that an older release
-/// lacks a field.
+/// `docs/internals/protocol/monitoring.md`.
 ///
 /// Not here: the reports that only `control` writes and reads.
 @NullMarked

@@ -7,17 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.json.Golden;
 import org.martlet.common.json.Json;
+import org.martlet.common.json.Lenient;
 import org.martlet.common.protocol.FullCompaction;
 import tools.jackson.core.JacksonException;
 
 final class ReconMessagesTest {
-  private static ReplicationReport older(String release) {
-    byte[] json = Golden.text("recon-replication-" + release).getBytes(UTF_8);
-    return Json.read(json, ReplicationReport.class);
-  }
-
   @Test
   void theReportOfReplicationKeepsItsBytes() {
     ReplicationReport report = Golden.roundTrip("recon-replication", ReplicationReport.class);
@@ -56,15 +54,14 @@ final class ReconMessagesTest {
     assertThatThrownBy(() -> Json.read(json, type)).isInstanceOf(JacksonException.class);
   }
 
-  @Test
-  void olderReleasesHaveDeliveredNothingAndAreFilledByACompletePass() {
-    ReplicationReport report = older("67902676");
-    ReplicationReport.Fragments fragments = report.fragments().getFirst();
+  /// The status reads the unsigned pages of a machine of an earlier generation, too.
+  @ParameterizedTest
+  @ValueSource(strings = {"67902676", "ebedb8b"})
+  void theReportOfAnotherGenerationIsShownButDecidesNothing(String commit) {
+    byte[] json = Golden.text("recon-replication-" + commit).getBytes(UTF_8);
 
-    assertThat(report.holdings().getFirst().ring().delivered()).isFalse();
-    assertThat(report.ring("object").newcomers()).isFalse();
-    assertThat(fragments.isFilled(report.ring("object"))).isTrue();
-    assertThat(fragments.isFilled(report.ring("object-9"))).isFalse();
-    assertThat(older("ebedb8b").fragments()).isEmpty();
+    assertThat(Lenient.read(json, ReplicationReport.class).holdings()).isNotEmpty();
+    assertThatThrownBy(() -> Json.read(json, ReplicationReport.class))
+        .isInstanceOf(JacksonException.class);
   }
 }

@@ -95,9 +95,6 @@ public interface ClusterFacts {
 
   ClusterChanges changes();
 
-  /// Why servers of an earlier release keep a feature from being used; empty if none does.
-  Optional<String> refusal(Feature feature);
-
   /// What `martlet config get` and `list` print.
   ///
   /// @throws IllegalArgumentException with the reason as a text, if there is no such key

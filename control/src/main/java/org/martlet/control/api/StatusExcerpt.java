@@ -5,7 +5,7 @@ import java.util.List;
 import org.martlet.common.json.Lenient;
 import org.martlet.control.status.ClusterStatus;
 
-/// The parts of a [ClusterStatus] that can be read whichever release has surveyed the cluster.
+/// The parts of a [ClusterStatus] that the admin APIs read from its JSON.
 public record StatusExcerpt(
     boolean healthy,
     List<ClusterStatus.Node> nodes,

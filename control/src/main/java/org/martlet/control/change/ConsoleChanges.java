@@ -25,6 +25,7 @@ import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.health.Votes;
 import org.martlet.control.layout.Layout;
+import org.martlet.control.layout.PartPowers;
 import org.martlet.control.layout.Presence;
 import org.martlet.control.operator.UserMistake;
 import org.slf4j.Logger;
@@ -142,8 +143,7 @@ public final class ConsoleChanges implements ClusterChanges, AutoCloseable {
 
   private Proposal propose(Layout layout, Optional<Wish> wish) {
     Layout marked = wish.map(one -> removal(one).marked(layout, client, false)).orElse(layout);
-    Layout wished =
-        new UsualPartPowers(client).in(new UsualReplicas(cluster).in(layout, marked, false));
+    Layout wished = PartPowers.raised(new UsualReplicas(cluster).in(layout, marked, false));
     DiskSurvey survey = DiskSurvey.of(cluster, client, wished);
     Plan plan = Plan.of(wished, survey.data(), Instant.now());
     List<String> obstacles = new ArrayList<>(plan.unfit());

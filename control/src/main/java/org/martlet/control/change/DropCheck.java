@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.recon.ReplicationReport;
@@ -55,8 +54,6 @@ record DropCheck(Cluster cluster, NodeClient client, Rollout rollout) {
             NodeReport.PATH,
             NodeReport.class);
     nodes.forEach((server, report) -> refuseIf(report.isEmpty(), server + " does not answer"));
-    Releases.before(DeviceIdentity.SCALE_FORMAT, nodes)
-        .forEach(server -> refuse(server + " runs an older release"));
     Reports.of(client, nodes.keySet(), ReplicationReport.ONLY_RINGS, ReplicationReport.class)
         .forEach(
             (server, report) ->

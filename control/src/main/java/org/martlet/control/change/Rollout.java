@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.runtime.ExponentialBackoff;
@@ -20,7 +19,6 @@ import org.martlet.control.cluster.LayoutCopies;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.Progress;
-import org.martlet.control.layout.AddedPolicy;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.layout.LayoutRing;
 import org.martlet.control.layout.Location;
@@ -109,21 +107,9 @@ public final class Rollout {
                     "the cluster layout lacks the ring " + ring + ": run martlet cluster adopt"));
     look.silent().forEach((server, why) -> obstacles.add(silence(layout, server, why)));
     obstacles.addAll(disks.offline());
-    if (!layout.policies().stream().allMatch(AddedPolicy::open)) {
-      obstacles.addAll(older(look));
-    }
     plan.lackOfRoom().ifPresent(obstacles::add);
     Location.lack(layout).ifPresent(obstacles::add);
     return obstacles.stream().distinct().toList();
-  }
-
-  /// The storage servers that could not read a record with erasure coding.
-  private List<String> older(RingLook look) {
-    List<Endpoint> servers = new ArrayList<>(look.processes());
-    servers.removeAll(cluster.separateProxies());
-    return Releases.before(DeviceIdentity.ENCRYPTION_FORMAT, client, servers).stream()
-        .map(server -> server + " runs a release without erasure coding: upgrade it first")
-        .toList();
   }
 
   private static String silence(Layout layout, Endpoint server, String why) {

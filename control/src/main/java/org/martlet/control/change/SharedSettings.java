@@ -22,7 +22,6 @@ import org.martlet.common.runtime.DirectoryLink;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.layout.Layout;
-import org.martlet.control.layout.LayoutFormat;
 import org.martlet.control.layout.Member;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.control.settings.MachineSettings;
@@ -102,9 +101,6 @@ public final class SharedSettings {
       touched.addAll(before.keys(one -> one.source() == Source.CLUSTER || one.overrides()));
     } else if (touched.isEmpty()) {
       throw new IllegalArgumentException("no setting is named");
-    }
-    if (!values.isEmpty()) {
-      Releases.requireLayout(LayoutFormat.SETTINGS_VERSION, "settings", client, layout());
     }
     Layout stored;
     try {
@@ -230,8 +226,7 @@ public final class SharedSettings {
         .forEach((server, told) -> told.ifPresent(one -> reports.put(server.toString(), one)));
     if (reports.isEmpty()) {
       throw new UserMistake(
-          "no machine tells its settings. They must run, with martlet serve of this release: see"
-              + " martlet status");
+          "no machine tells its settings. They must run, with martlet serve: see martlet status");
     }
     return new MachineSettings(reports);
   }

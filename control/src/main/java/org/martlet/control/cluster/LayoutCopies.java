@@ -125,7 +125,7 @@ public final class LayoutCopies {
     return newest(revisions, known.revision());
   }
 
-  /// Of the servers that answer. Those without a copy, and those of older releases, name none.
+  /// Returns the revision of each server that answers; empty for a server without a copy.
   Map<Endpoint, OptionalLong> revisions(Collection<Endpoint> servers) {
     Map<Endpoint, OptionalLong> revisions = new LinkedHashMap<>();
     ask("GET", copyAfter(NO_LATER_REVISION), servers)
@@ -155,7 +155,7 @@ public final class LayoutCopies {
             .sorted(Comparator.comparingLong(one -> -one.getValue().orElse(0)))
             .toList()) {
       long best = newest.map(Layout::revision).orElse(after);
-      if (server.getValue().orElse(Long.MAX_VALUE) > best) {
+      if (server.getValue().orElse(0) > best) {
         Optional<Layout> theirs =
             ask("GET", copyAfter(best), List.of(server.getKey())).values().stream()
                 .filter(reply -> reply.status() == 200)
@@ -209,7 +209,7 @@ public final class LayoutCopies {
     return missing;
   }
 
-  /// @return the servers that still need the whole: they have another copy, or an older release
+  /// @return the servers that still need the whole, because they have another revision
   private List<Endpoint> patch(Layout layout, SealedLayout whole, List<Endpoint> servers) {
     Layout base = cluster.layout().filter(own -> own.revision() < layout.revision()).orElse(null);
     if (base == null || (servers.size() - 1L) * whole.content().length < WORTH_A_DELTA) {
@@ -222,7 +222,7 @@ public final class LayoutCopies {
         : servers;
   }
 
-  /// Lets servers act on their own copy of a record. Those of older releases refuse that.
+  /// Lets servers act on their own copy of a record.
   ///
   /// @param silent gets the servers that do not answer
   /// @return the servers that need the record itself

@@ -32,9 +32,6 @@ public final class LayoutStore {
   private static final Duration ANSWER = Duration.ofSeconds(15);
   private static final int LONGEST_PAUSE_MILLIS = 400;
 
-  /// What storage servers and proxies of older releases answer when they are asked for the record.
-  private static final List<Integer> UNKNOWN_PATH = List.of(400, 412);
-
   private final Cluster cluster;
   private final NodeClient client;
   private final LayoutCopies copies;
@@ -182,18 +179,6 @@ public final class LayoutStore {
     if (faults.isEmpty()) {
       throw new Unavailable(
           "no proxy is known: name them in proxies of cluster.toml", Cause.SILENCE);
-    }
-    List<String> older =
-        faults.entrySet().stream()
-            .filter(
-                fault -> method.equals("GET") && UNKNOWN_PATH.contains(fault.getValue().status()))
-            .map(fault -> fault.getKey().host())
-            .distinct()
-            .toList();
-    if (!older.isEmpty() && faults.values().stream().noneMatch(reply -> reply.status() == 503)) {
-      throw new UserMistake(
-          "the servers of %s are of an older release, which keeps no record of the cluster: upgrade and restart them first"
-              .formatted(String.join(", ", older)));
     }
     throw new Unavailable(
         faults.entrySet().stream()

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import org.martlet.common.json.OrEmpty;
 
-/// The response to `GET /rings`. Every release sends all of its fields but `holds`.
+/// The response to `GET /rings`.
 ///
 /// @param instance identifies the process
 /// @param rings by name
@@ -13,7 +13,7 @@ public record RingVersions(String instance, Map<String, State> rings) {
   /// @param settled whether the server has moved all data that this version places elsewhere
   /// @param complete whether it has also found that no replica of its data is missing
   /// @param holds whether its report of replication names partitions with held records; absent
-  ///     means no, or an older release
+  ///     means no
   public record State(
       long version,
       String md5,

@@ -83,12 +83,11 @@ public final class MemberCheck {
         : Optional.empty();
   }
 
-  /// A machine of an older release does not tell, and gets its time.
   private boolean isReachedBy(List<Member> others) {
     return Report.askAbout(self, client, others.stream().map(Member::endpoint).toList())
         .values()
         .stream()
-        .noneMatch(report -> report.isOlder() || report.misses(self).isPresent());
+        .noneMatch(report -> report.misses(self).isPresent());
   }
 
   /// One machine that is not ready holds the platform back, as does one that is down.

@@ -29,7 +29,7 @@ public final class PeersPage {
   static final String PATH = "/recon/martlet/peers";
   static final String RESERVATION = "/health/reservation";
 
-  /// In the query: no other server is probed. Older releases ignore it.
+  /// In the query: no other server is probed.
   static final String SERVER = "server";
 
   /// A reservation ends with the process, or after this time.

@@ -71,7 +71,7 @@ public final class Reach {
 
   public static Reach of(Cluster cluster, HttpClient http) {
     NodeClient client = NodeClient.over(http, cluster, PATIENCE);
-    // Servers of every release check the signature of this page, which shows a wrong clock, too.
+    // Servers check the signature of this page, which shows a wrong clock, too.
     String page = cluster.signs() ? LogPage.PATH : "/recon/version";
     return new Reach(
         () -> Quorum.of(cluster),

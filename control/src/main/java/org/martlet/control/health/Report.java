@@ -142,14 +142,8 @@ public record Report(Map<Page, Said> pages) {
     }
     return pages.entrySet().stream()
         .filter(page -> !page.getValue().fault().isEmpty())
-        .filter(page -> page.getKey() != Page.PEERS || !isOlder())
         .min(Map.Entry.comparingByKey())
         .map(page -> "is away: " + page.getValue().fault());
-  }
-
-  /// Whether it runs a release that does not tell whom it reaches.
-  boolean isOlder() {
-    return Set.of(400, 404, 405).contains(said(Page.PEERS).status());
   }
 
   /// Why it does not reach another server; empty if it does, or does not tell.
@@ -160,10 +154,6 @@ public record Report(Map<Page, Said> pages) {
   /// The versions of a ring that it uses: the present one, and those whose data still moves.
   List<Long> versions(Quorum quorum) {
     return peers().map(peers -> peers.rings().get(quorum.name())).orElse(List.of());
-  }
-
-  boolean hasSettled(Quorum quorum) {
-    return replication().ring(quorum.name()).settled();
   }
 
   boolean tellsDevices() {
@@ -204,11 +194,10 @@ public record Report(Map<Page, Said> pages) {
   ///
   /// @param isOnline of `address/device`: a pass that has missed such a device proves nothing
   boolean hasFragments(RingDevice device, Quorum quorum, Predicate<String> isOnline) {
-    ReplicationReport report = replication();
-    return report.fragments().stream()
+    return replication().fragments().stream()
         .filter(repair -> repair.device().equals(device.device()))
         .filter(repair -> repair.space().equals(quorum.name()))
-        .filter(repair -> repair.isFilled(report.ring(quorum.name())))
+        .filter(ReplicationReport.Fragments::filled)
         .anyMatch(repair -> repair.unreached().stream().noneMatch(isOnline));
   }
 

@@ -69,7 +69,7 @@ public record StopCheck(Cluster cluster, NodeClient client, Candidate machine) {
     Verdict second =
         reports.entrySet().stream()
                 .filter(one -> machine.servers().contains(one.getKey()))
-                .anyMatch(one -> one.getValue().whyAway().isEmpty() && !one.getValue().isOlder())
+                .anyMatch(one -> one.getValue().whyAway().isEmpty())
             ? new Verdict(Verdict.Answer.NOT_NOW, List.of("it has not taken the reservation"))
             : judge(reports);
     if (second.mustWait()) {
@@ -78,7 +78,7 @@ public record StopCheck(Cluster cluster, NodeClient client, Candidate machine) {
     return second;
   }
 
-  /// The next look shows the result. A server of an older release knows no reservation.
+  /// The next look shows the result.
   private void tell(String method) {
     long deadline = System.nanoTime() + Report.PATIENCE.toNanos();
     machine.servers().stream()

@@ -135,15 +135,11 @@ final class StopRule {
     if (quorum.of() instanceof Quorum.Of.Fragments) {
       return List.of();
     }
-    List<Report> storage = Quorum.servers(List.of(quorum)).stream().map(this::report).toList();
-    boolean mayMove =
-        storage.stream().anyMatch(report -> report.isOlder() && !report.hasSettled(quorum));
     return quorum.previous().stream()
         .filter(
             ring ->
-                mayMove
-                    || reports.values().stream()
-                        .anyMatch(report -> report.versions(quorum).contains(ring.version())))
+                reports.values().stream()
+                    .anyMatch(report -> report.versions(quorum).contains(ring.version())))
         .toList();
   }
 

@@ -20,8 +20,7 @@ import org.martlet.control.layout.Member;
 import org.martlet.control.layout.Presence;
 import org.martlet.control.operator.Words;
 
-/// Which devices serve and vote (ADR 25), as their servers said at one moment. A server of an older
-/// release does not tell who votes, and its devices count.
+/// Which devices serve and vote (ADR 25), as their servers said at one moment.
 public final class Votes {
   private final List<Quorum> quorums;
   private final Map<Endpoint, Report> reports;

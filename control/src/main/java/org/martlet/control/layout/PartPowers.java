@@ -2,7 +2,6 @@ package org.martlet.control.layout;
 
 import com.google.common.math.LongMath;
 import java.math.RoundingMode;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 
 /// How many partitions the rings of a cluster shall have. With too few, some disks fill much sooner
@@ -34,9 +33,7 @@ public final class PartPowers {
 
   /// The record with the part powers that its disks need, as far as its size allows. A cluster for
   /// which the usual part power is enough keeps its rings, also coarser ones that were adopted.
-  ///
-  /// @param isUpgraded whether all machines run this release or a later one; asked only if needed
-  public static Layout raised(Layout layout, BooleanSupplier isUpgraded) {
+  public static Layout raised(Layout layout) {
     for (int most = MOST; most > Layout.PART_POWER; most--) {
       int limit = most;
       ToIntFunction<LayoutRing> powers =
@@ -46,7 +43,7 @@ public final class PartPowers {
         break;
       }
       if (bytes(layout, powers) <= BUDGET) {
-        return isUpgraded.getAsBoolean() ? wanting(layout, powers) : layout;
+        return wanting(layout, powers);
       }
     }
     return layout;

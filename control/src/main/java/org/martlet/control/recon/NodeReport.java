@@ -6,16 +6,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.martlet.common.json.OrEmpty;
 
 /// What a storage service tells of its process and its disks.
 ///
 /// @param instance identifies the process
 /// @param reckoned the time that it has expected, while its clock is in doubt
-/// @param majorities false from releases that read from one replica
-/// @param knownFormat the newest disk format that it knows; 0 from older releases
-/// @param knownLayout the same for the version of the cluster's record
-/// @param generation see `Version`; 0 from older releases
+/// @param knownFormat the newest disk format that it knows
 public record NodeReport(
     String service,
     String version,
@@ -23,10 +19,7 @@ public record NodeReport(
     @Nullable Instant started,
     @Nullable Instant time,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant reckoned,
-    boolean majorities,
     int knownFormat,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int knownLayout,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int generation,
     List<Disk> disks) {
   public static final String PATH = "/recon/martlet/node";
 

@@ -17,7 +17,6 @@ import org.martlet.common.json.OrEmpty;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
-import org.martlet.common.runtime.Version;
 import org.martlet.storageservice.keystore.KeyWatch;
 import org.martlet.storageservice.seal.SealCheck;
 
@@ -37,10 +36,8 @@ public final class ProxyPage {
   private final InstantSource clock;
 
   /// @param instance identifies the process
-  /// @param majorities false from releases that read from one replica
   /// @param continued when the proxy last went on without a majority; null if it has not
-  /// @param encryption null while it starts, and from older releases
-  /// @param generation see [Version]; 0 from older releases
+  /// @param encryption null while it starts
   /// @param unreadable the stored credentials that it cannot unseal
   public record Report(
       String instance,
@@ -48,11 +45,9 @@ public final class ProxyPage {
       @Nullable Instant started,
       @Nullable Instant time,
       @Nullable ClientFigures clients,
-      boolean majorities,
       @Nullable Instant continued,
       KeyWatch.@Nullable Report encryption,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty List<SealCheck.Finding> unreadable,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty int generation) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @OrEmpty List<SealCheck.Finding> unreadable) {}
 
   /// @param registry with the proxy's requests
   /// @param keys empty while the proxy starts
@@ -104,10 +99,8 @@ public final class ProxyPage {
             instance.started(),
             clock.instant(),
             ClientFigures.of(registry),
-            true,
             continued(),
             keys.get().orElse(null),
-            unreadable,
-            Version.GENERATION));
+            unreadable));
   }
 }

@@ -23,9 +23,7 @@ import org.martlet.common.model.Md5;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.SwiftRecon;
 import org.martlet.common.runtime.DirectoryLink;
-import org.martlet.common.runtime.Version;
 import org.martlet.common.runtime.WitnessedClock;
-import org.martlet.control.layout.LayoutFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -161,10 +159,7 @@ public final class ReconPage {
         instance.started(),
         context.clock().instant(),
         WitnessedClock.doubt(context.clock()).orElse(null),
-        true,
         DeviceIdentity.FORMAT_VERSION,
-        LayoutFormat.VERSION,
-        Version.GENERATION,
         all.stream().map(DiskUse::described).toList());
   }
 

@@ -173,8 +173,8 @@ public final class Rotation {
     }
     take(
         RotationStep.TELL,
-        "Nothing was changed. All machines must run martlet serve of this release, or they would"
-            + " be locked out: start or upgrade them, or remove them from the cluster");
+        "Nothing was changed. All machines must run martlet serve, or they would"
+            + " be locked out: start them, or remove them from the cluster");
   }
 
   /// Reads this machine's files anew, since the step before has changed them. All commands visit

@@ -96,7 +96,7 @@ public final class RotationPage {
     } catch (HttpFault fault) {
       return Refused.of(fault).response();
     } catch (JacksonException e) {
-      return Response.text(422, "the step is of a later release: upgrade this machine");
+      return Response.text(422, "the step cannot be read");
     } catch (UserMistake e) {
       return Response.text(409, String.valueOf(e.getMessage()));
     } catch (IOException e) {

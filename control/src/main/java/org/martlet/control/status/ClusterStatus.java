@@ -307,7 +307,7 @@ public record ClusterStatus(
   /// What reads see.
   ///
   /// @param current whether every read sees every acknowledged write, as far as servers report
-  /// @param olderServers the processes that run a release without this promise
+  /// @param olderServers always empty; the field stays for programs that read it
   /// @param withoutMajority when a proxy last went on without a majority; null if replication has
   ///     caught up since
   public record Reads(

@@ -1,7 +1,6 @@
 package org.martlet.control.status;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -14,10 +13,8 @@ import org.martlet.control.status.ClusterStatus.Warning;
 
 /// Whether a read sees every acknowledged write now.
 ///
-/// @param older the processes that run a release without majorities
 /// @param continued when a proxy last went on without a majority; empty if none has
-record ConsistencyReading(
-    StoragePolicies policies, List<String> older, Optional<Instant> continued) {
+record ConsistencyReading(StoragePolicies policies, Optional<Instant> continued) {
 
   ClusterStatus.Reads status(
       ClusterStatus.Copies copies, List<ClusterStatus.Pass> passes, ClusterStatus.Outbox outbox) {
@@ -29,8 +26,8 @@ record ConsistencyReading(
             .flatMap(policy -> policies.find(policy.policy()).stream())
             .anyMatch(policy -> policy.consistency() == Consistency.AVAILABLE);
     return new ClusterStatus.Reads(
-        older.isEmpty() && unrepaired == null && !goesOn,
-        older,
+        unrepaired == null && !goesOn,
+        List.of(),
         unrepaired == null ? null : unrepaired.toString(),
         policies.all().stream().map(ConsistencyReading::of).toList());
   }
@@ -55,31 +52,24 @@ record ConsistencyReading(
     return policy.online().stream().limit(replicas / 2 + 1).anyMatch(partitions -> partitions > 0);
   }
 
-  /// Why reads may be stale. These are notes: a node that is away has a warning of its own.
-  static List<Warning> notes(ClusterStatus.Reads reads) {
-    List<Warning> notes = new ArrayList<>();
-    if (!reads.olderServers().isEmpty()) {
-      notes.add(
-          note(
-              Problem.OLDER_RELEASE,
-              "an older release runs on " + Findings.some(reads.olderServers()),
-              "finish the upgrade: strong consistency begins when the last server is new"));
+  /// Says why reads may be stale. It is only a note, since a node that is away has its own warning.
+  static Optional<Warning> note(ClusterStatus.Reads reads) {
+    if (reads.current()) {
+      return Optional.empty();
     }
-    if (reads.withoutMajority() != null || (notes.isEmpty() && !reads.current())) {
-      notes.add(
-          note(
-              Problem.NO_MAJORITY,
-              reads.withoutMajority() == null
-                  ? "some names have no majority of their replicas online"
-                  : "requests went on without a majority, the last at " + reads.withoutMajority(),
-              "bring the nodes back, and wait for repair; with consistency = \"strong\" in"
-                  + " cluster.toml, such requests get 503 instead"));
-    }
-    return notes;
-  }
-
-  private static Warning note(Problem kind, String cause, String advice) {
-    return new Warning(
-        kind, Level.NOTE, "consistency", "reads may be stale: " + cause, advice, null, null);
+    String cause =
+        reads.withoutMajority() == null
+            ? "some names have no majority of their replicas online"
+            : "requests went on without a majority, the last at " + reads.withoutMajority();
+    return Optional.of(
+        new Warning(
+            Problem.NO_MAJORITY,
+            Level.NOTE,
+            "consistency",
+            "reads may be stale: " + cause,
+            "bring the nodes back, and wait for repair; with consistency = \"strong\" in"
+                + " cluster.toml, such requests get 503 instead",
+            null,
+            null));
   }
 }

@@ -222,7 +222,7 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
               "martlet disk fast --lost"));
     }
     return switch (state) {
-      // The server's reason has remedies of its own, and only an older one does not name the place.
+      // The server's reason has remedies of its own, so it is shown only if the place is unknown.
       case "not_mounted" ->
           critical(
               Problem.DISK_NOT_MOUNTED,

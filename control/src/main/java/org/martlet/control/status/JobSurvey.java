@@ -1,6 +1,5 @@
 package org.martlet.control.status;
 
-import static org.martlet.control.status.StorageNodes.Reader.lenient;
 import static org.martlet.control.status.StorageNodes.Reader.strict;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -9,9 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -20,18 +17,15 @@ import org.martlet.common.fsck.Fsck;
 import org.martlet.common.fsck.FsckReport;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.job.JobStatus;
-import org.martlet.common.job.JobStatus.Control;
 import org.martlet.common.job.JobStatus.Figures;
 import org.martlet.common.job.JobStatus.State;
 import org.martlet.common.job.Rate;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.json.Lenient;
 import org.martlet.common.mirror.MirrorOverview;
-import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.jobs.JobsPage;
 import org.martlet.control.jobs.Steering;
 import org.martlet.control.operator.UserMistake;
-import org.martlet.control.recon.NodeReport;
 
 /// One look at the jobs and services of a cluster, which can then be steered. Every process tells
 /// its services, and one with a proxy tells the jobs.
@@ -39,8 +33,7 @@ import org.martlet.control.recon.NodeReport;
 /// - Threads: one.
 public final class JobSurvey {
   private static final String NO_PROXY =
-      "no proxy of this release answers. One that runs by itself must be named in 'proxies' of cluster.toml";
-  private static final Control OLDER = Control.impossible("the server runs an older release");
+      "no proxy answers. One that runs by itself must be named in 'proxies' of cluster.toml";
 
   /// - Shape: as JSON, `docs/run/jobs.md`.
   ///
@@ -50,7 +43,7 @@ public final class JobSurvey {
   /// @param servers that run this service alike; none for a job of the cluster
   public record Line(@JsonUnwrapped JobStatus job, List<String> servers) {}
 
-  private record Local(Endpoint server, JobStatus service, boolean isOlder) {}
+  private record Local(Endpoint server, JobStatus service) {}
 
   private final StorageNodes nodes;
   private final List<Local> services = new ArrayList<>();
@@ -62,7 +55,6 @@ public final class JobSurvey {
       StorageNodes nodes, Collection<Endpoint> storage, Collection<Endpoint> proxies) {
     this.nodes = nodes;
     Set<String> instances = new HashSet<>();
-    List<Endpoint> older = new ArrayList<>();
     nodes
         .ask(
             Stream.concat(storage.stream(), proxies.stream()).toList(),
@@ -75,13 +67,10 @@ public final class JobSurvey {
               isAnswered |= reply.status() != 0;
               if (report.isPresent()) {
                 report.filter(one -> instances.add(one.instance())).ifPresent(r -> add(server, r));
-              } else if (storage.contains(server) && isUnknownRequest(reply)) {
-                older.add(server);
               } else if (storage.contains(server)) {
                 missing.add("the services of " + server + ": " + reply.fault());
               }
             });
-    addOlder(older);
   }
 
   /// Asks all servers.
@@ -139,64 +128,11 @@ public final class JobSurvey {
     return service.name().equals(JobStatus.DEAD_DISKS) && !service.note().isEmpty();
   }
 
-  private static boolean isUnknownRequest(StorageNodes.Reply<?> reply) {
-    return reply.status() == 400 || reply.status() == 404;
-  }
-
   private void add(Endpoint server, JobsPage.Report report) {
-    report.jobs().forEach(service -> services.add(new Local(server, service, false)));
+    report.jobs().forEach(service -> services.add(new Local(server, service)));
     if (report.hasStored() && teller.isEmpty()) {
       teller = Optional.of(server);
     }
-  }
-
-  /// Servers without the page tell their services, and whether repair is paused.
-  private void addOlder(List<Endpoint> servers) {
-    Map<String, Endpoint> processes = new LinkedHashMap<>();
-    nodes
-        .ask(servers, "GET", NodeReport.PATH, lenient(NodeReport.class))
-        .forEach(
-            (server, reply) ->
-                processes.putIfAbsent(
-                    Optional.ofNullable(reply.message())
-                        .map(NodeReport::instance)
-                        .filter(instance -> !instance.isEmpty())
-                        .orElse(server.toString()),
-                    server));
-    nodes
-        .ask(processes.values(), "GET", ReplicationReport.PATH, strict(ReplicationReport.class))
-        .forEach(
-            (server, reply) ->
-                Optional.ofNullable(reply.message())
-                    .ifPresentOrElse(
-                        work ->
-                            older(work).forEach(one -> services.add(new Local(server, one, true))),
-                        () -> missing.add("the services of " + server + ": " + reply.fault())));
-  }
-
-  private static Stream<JobStatus> older(ReplicationReport work) {
-    boolean isIdle = work.holdings().stream().allMatch(one -> one.pass().phase().equals("idle"));
-    State state = isIdle ? State.IDLE : State.RUNNING;
-    JobStatus replication =
-        new JobStatus(
-            JobStatus.REPLICATION,
-            work.paused() ? State.PAUSED : state,
-            new Figures("partitions", 0, null, 0, null),
-            "older release",
-            Rate.NONE,
-            new JobStatus.Controls(Control.UNTIL_RESTART, OLDER));
-    return Stream.concat(
-        Stream.of(replication),
-        work.services().stream()
-            .map(
-                one ->
-                    new JobStatus(
-                        one.service(),
-                        one.running() ? State.RUNNING : State.IDLE,
-                        new Figures("items", one.done(), one.left(), one.errors(), null),
-                        "older release",
-                        Rate.NONE,
-                        new JobStatus.Controls(OLDER, OLDER))));
   }
 
   /// The jobs, then the services.
@@ -294,11 +230,13 @@ public final class JobSurvey {
     List<String> lacking = new ArrayList<>(missing);
     named.stream()
         .filter(local -> !able.contains(local) && steering.act() != Steering.Act.RESUME)
-        .forEach(local -> lacking.add(local.server() + ": " + OLDER.text()));
+        .map(local -> local.server() + ": " + steering.control(local.service()).text())
+        .forEach(lacking::add);
     nodes
         .ask(
             "POST",
-            able.stream().map(local -> question(local, steering)),
+            able.stream()
+                .map(local -> new StorageNodes.Question(local.server(), steering.target())),
             (asked, json) -> Lenient.object(json))
         .forEach(
             (asked, reply) ->
@@ -309,11 +247,5 @@ public final class JobSurvey {
           "it holds for the other servers, but not for " + String.join("; ", lacking));
     }
     return steering.told(sample);
-  }
-
-  private static StorageNodes.Question question(Local local, Steering steering) {
-    return new StorageNodes.Question(
-        local.server(),
-        local.isOlder() ? "/replication/" + steering.act().word() : steering.target());
   }
 }

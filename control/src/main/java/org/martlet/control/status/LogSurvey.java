@@ -110,11 +110,8 @@ public final class LogSurvey {
   }
 
   private String reason(StorageNodes.Reply<LogPage.Recent> reply) {
-    if (reply.status() == 0 || reply.status() == REFUSED) {
-      return String.valueOf(reply.fault());
-    }
-    return signs
-        ? "it runs an older version, which cannot do this yet"
+    return signs || reply.status() == 0 || reply.status() == REFUSED
+        ? String.valueOf(reply.fault())
         : "servers only do this if backend_auth is hmac";
   }
 

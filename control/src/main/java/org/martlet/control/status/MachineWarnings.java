@@ -311,10 +311,8 @@ record MachineWarnings(ClusterStatus status, Clues clues, Findings found) {
         status.processes().stream()
             .flatMap(node -> Stream.ofNullable(node.version()))
             .collect(Collectors.toCollection(TreeSet::new));
-    // The problems of another generation and of servers without majorities have the same cause.
-    if (versions.size() > 1
-        && !clues.barriers().containsValue(Clues.Barrier.GENERATION)
-        && status.consistency().olderServers().isEmpty()) {
+    // The problem of another generation already says that the versions differ.
+    if (versions.size() > 1 && !clues.barriers().containsValue(Clues.Barrier.GENERATION)) {
       found.add(
           Problem.MIXED_VERSIONS,
           Level.NOTE,

@@ -103,7 +103,6 @@ public enum Problem {
   // Upgrades
   OTHER_GENERATION,
   MIXED_VERSIONS,
-  OLDER_RELEASE,
   NOT_FINALIZED,
   OLDER_FORMAT
 }

@@ -52,16 +52,9 @@ record ProxyReading(Endpoint proxy, Survey survey) {
     return survey.report(proxy, ProxyPage.PATH, ProxyPage.Report.class);
   }
 
-  /// One of an older release answers that it does not know the request.
+  /// Where requests are not signed, a proxy takes this one for a client's, and refuses it.
   private static boolean answers(StorageNodes.Reply<?> reply) {
     return reply.message() != null || (reply.status() != 0 && reply.status() != REFUSED);
-  }
-
-  /// Whether it runs a release that reads from one replica. A proxy of a cluster that signs nothing
-  /// tells nothing.
-  boolean isOlder(boolean signs) {
-    StorageNodes.Reply<?> reply = survey.answer(proxy, ProxyPage.PATH);
-    return signs && answers(reply) && report().filter(ProxyPage.Report::majorities).isEmpty();
   }
 
   /// When it last went on without a majority.

@@ -204,16 +204,8 @@ public final class Survey {
   }
 
   private ConsistencyReading consistency(List<ProxyReading> proxies) {
-    Stream<Endpoint> older =
-        Stream.concat(
-            firsts().stream()
-                .filter(node -> identity(node).filter(NodeReport::majorities).isEmpty()),
-            proxies.stream()
-                .filter(proxy -> proxy.isOlder(cluster.signs()))
-                .map(ProxyReading::proxy));
     return new ConsistencyReading(
         cluster.policies(),
-        older.map(Endpoint::toString).toList(),
         proxies.stream().flatMap(proxy -> proxy.continued().stream()).max(Instant::compareTo));
   }
 

@@ -17,7 +17,6 @@ import org.martlet.common.http.Response;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
-import org.martlet.common.ring.RingSeal;
 
 /// Gives the surveys of this process to the consoles of others. All requests are signed;
 /// `docs/internals/protocol/monitoring.md` describes them.
@@ -38,21 +37,14 @@ public final class SurveyPage {
     String path() {
       return PATH + "/" + name().toLowerCase(Locale.ROOT);
     }
-
-    /// An answer is sealed as rings are: to an older proxy, the path is that of a client's object.
-    RingSeal.Sealed sealed(byte[] content) {
-      return RingSeal.Sealed.of("survey-" + name().toLowerCase(Locale.ROOT), 0, content);
-    }
   }
 
   private final BackendSignature signature;
-  private final RingSeal seal;
   private final Executor threads;
   private volatile @Nullable Surveys surveys;
 
-  public SurveyPage(BackendSignature signature, RingSeal seal, Executor threads) {
+  public SurveyPage(BackendSignature signature, Executor threads) {
     this.signature = signature;
-    this.seal = seal;
     this.threads = threads;
   }
 
@@ -94,9 +86,10 @@ public final class SurveyPage {
     }
     try {
       byte[] content = own.forOthers(part);
-      Headers headers = Headers.of(BackendHeaders.RING_SEAL, seal.write(part.sealed(content)));
       return new Response(
-          200, headers, content.length == 0 ? Body.empty() : Bodies.sliced(content, () -> {}));
+          200,
+          new Headers(),
+          content.length == 0 ? Body.empty() : Bodies.sliced(content, () -> {}));
     } catch (IOException e) {
       return Response.text(503, String.valueOf(e.getMessage()));
     }

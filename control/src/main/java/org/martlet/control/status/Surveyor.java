@@ -8,8 +8,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
-import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.ring.RingSeal;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
 
@@ -62,8 +60,7 @@ final class Surveyor implements AutoCloseable {
   }
 
   private Optional<byte[]> askChosen(SurveyPage.Part part) {
-    return chosen.flatMap(
-        proxy -> opened(part, send(proxy, part), System.nanoTime() + SURVEY.toNanos()));
+    return chosen.flatMap(proxy -> body(send(proxy, part), System.nanoTime() + SURVEY.toNanos()));
   }
 
   private Optional<Endpoint> firstPresent(Optional<Endpoint> failed) {
@@ -74,7 +71,7 @@ final class Surveyor implements AutoCloseable {
         .forEach(proxy -> calls.put(proxy, send(proxy, SurveyPage.Part.PRESENCE)));
     long deadline = System.nanoTime() + PRESENCE.toNanos();
     // Every answer is read, so that its connection is free again.
-    calls.values().removeIf(call -> opened(SurveyPage.Part.PRESENCE, call, deadline).isEmpty());
+    calls.values().removeIf(call -> body(call, deadline).isEmpty());
     return calls.keySet().stream().findFirst();
   }
 
@@ -85,15 +82,9 @@ final class Surveyor implements AutoCloseable {
     return used.send(proxy, "GET", part.path());
   }
 
-  private Optional<byte[]> opened(SurveyPage.Part part, HttpClient.Call call, long deadline) {
+  private Optional<byte[]> body(HttpClient.Call call, long deadline) {
     NodeClient.Reply reply = NodeClient.reply(call, deadline, MAX_BYTES);
-    try {
-      RingSeal.Sealed sealed =
-          cluster.ringSeal().read(reply.headers().getOr(BackendHeaders.RING_SEAL, ""));
-      return Optional.of(reply.body()).filter(body -> sealed.equals(part.sealed(body)));
-    } catch (IllegalArgumentException unsealed) {
-      return Optional.empty();
-    }
+    return reply.fault() == null ? Optional.of(reply.body()) : Optional.empty();
   }
 
   @Override

@@ -54,7 +54,7 @@ final class Traffic {
   }
 
   /// @param fault why it does not answer; null if it does
-  /// @param since null if it does not tell, as those of older releases
+  /// @param since null without a report, which a proxy only gives to signed requests
   record OfProxy(String address, @Nullable String fault, @Nullable Since since) {}
 
   /// @param all requests together

@@ -48,7 +48,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
       outbox(found);
     }
     List<Warning> warnings = new ArrayList<>(found.warnings());
-    warnings.addAll(ConsistencyReading.notes(status.consistency()));
+    ConsistencyReading.note(status.consistency()).ifPresent(warnings::add);
     return new ClusterStatus(
         status.format(),
         status.time(),
@@ -106,7 +106,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                         "repair restores them if another disk has them: bring back those that are away")));
   }
 
-  /// Those without a loss record: the cluster's own, and all on servers of earlier releases.
+  /// Reports the lost objects that have no loss record, such as the cluster's own.
   private void lostObjects(Findings found) {
     for (Map.Entry<String, Long> device : clues.damage().unrecorded().entrySet()) {
       found.add(

@@ -93,12 +93,7 @@ public final class ClusterTracer implements Tracer {
     private void read(String server, NodeClient.Reply reply) {
       String fault = reply.fault();
       if (fault != null) {
-        // An earlier release takes the poll for a request to the S3 API.
-        miss(
-            server,
-            reply.headers().contains("x-amz-request-id")
-                ? "it runs an older version, which cannot trace"
-                : fault);
+        miss(server, fault);
         return;
       }
       try {

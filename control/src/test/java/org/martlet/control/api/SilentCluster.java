@@ -61,11 +61,6 @@ public final class SilentCluster implements ClusterFacts {
     throw none();
   }
 
-  @Override
-  public Optional<String> refusal(Feature feature) {
-    return Optional.empty();
-  }
-
   private static IllegalArgumentException none() {
     return new IllegalArgumentException("it has no machines");
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.common.http.Endpoint;
 import org.martlet.common.ring.Ring;
 import org.martlet.control.cluster.LayoutCopies;
 import org.martlet.control.cluster.LayoutStore;
@@ -60,33 +58,23 @@ class ControlTalkTest {
   }
 
   @Test
-  void manyMachinesGetOnlyWhatHasChangedButOlderOnesTheWhole() throws Exception {
+  void manyMachinesGetOnlyWhatHasChangedButOneThatIsBehindTheWhole() throws Exception {
     SimulatedMachines machines = machines(80);
-    machines.older.add("m7");
+    machines.down.add("m7");
+    new LayoutStore(machines.cluster, machines.client)
+        .change(layout -> SimulatedMachines.joined(layout, 81, 1));
+    machines.down.clear();
+    machines.talk();
 
     Layout stored =
         new LayoutStore(machines.cluster, machines.client)
-            .change(layout -> SimulatedMachines.joined(layout, 81, 1));
+            .change(layout -> SimulatedMachines.joined(layout, 82, 1));
 
     assertThat(machines.talk().records())
         .as("the store twice, m1, and the ports of m7")
         .isBetween(4L, 6L);
     assertThat(stored.members())
         .allMatch(one -> machines.revisionOf(one.address()) == stored.revision());
-  }
-
-  @Test
-  void olderMachinesGetTheWholeRecordAndTellTheirsWithoutARevision() throws Exception {
-    SimulatedMachines machines = machines(8);
-    machines.older.addAll(List.of("m1", "m2"));
-    apply(machines, layout -> SimulatedMachines.joined(layout, 9, 1));
-    Layout applied = machines.stored();
-    LayoutCopies copies = new LayoutCopies(machines.cluster, machines.client);
-
-    assertThat(machines.revisionOf("m2")).isEqualTo(applied.revision());
-    assertThat(copies.settle(applied)).isEmpty();
-    machines.changeElsewhere(applied);
-    assertThat(copies.newest(List.of(new Endpoint("m2", 6200)), applied.revision())).isPresent();
   }
 
   @ParameterizedTest

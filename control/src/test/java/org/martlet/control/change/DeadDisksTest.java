@@ -182,13 +182,6 @@ class DeadDisksTest {
   }
 
   @Test
-  void notDuringAnUpgrade() throws Exception {
-    start(FOUR, "m1/d1");
-    machines.older.add("m3");
-    assertLeftToAnOperator("m3:6200 runs an older release");
-  }
-
-  @Test
   void notWhileAnOperatorHasPausedReplication() throws Exception {
     start(FOUR, "m1/d1");
     machines.paused.add("m3");

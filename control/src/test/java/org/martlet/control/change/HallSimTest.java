@@ -75,7 +75,7 @@ class HallSimTest {
         FiveReplicas.raised(from, SimulatedMachines.joined(from, machines, DISKS), () -> true);
     print(
         machines, "excess of the fullest disk at the first part power", excess(unraised(machines)));
-    Layout layout = SimulatedMachines.applied(PartPowers.raised(joined, () -> true));
+    Layout layout = SimulatedMachines.applied(PartPowers.raised(joined));
 
     for (LayoutRing ring : layout.rings()) {
       double excess = excess(ring.builder());

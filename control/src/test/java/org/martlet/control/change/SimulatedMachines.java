@@ -44,7 +44,6 @@ import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingFile;
 import org.martlet.common.ring.RingSeal;
-import org.martlet.common.runtime.Version;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.NodeClient;
@@ -71,7 +70,6 @@ public final class SimulatedMachines {
   static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   public final Set<String> down = ConcurrentHashMap.newKeySet();
-  final Set<String> older = ConcurrentHashMap.newKeySet();
   final Set<String> offline = ConcurrentHashMap.newKeySet();
   final Set<String> opening = ConcurrentHashMap.newKeySet();
   final Set<String> voteless = ConcurrentHashMap.newKeySet();
@@ -223,8 +221,7 @@ public final class SimulatedMachines {
           case OutboxReport.PATH -> Response.json(Lenient.nothing(OutboxReport.class));
           case ReplicationReport.PATH -> Response.json(replication(host, request.rawQuery()));
           case ProxyPage.PATH ->
-              Response.json(
-                  filled(Map.of("instance", host, "majorities", true), ProxyPage.Report.class));
+              Response.json(filled(Map.of("instance", host), ProxyPage.Report.class));
           case JobsPage.PATH, JobsPage.STORED ->
               Response.json(new JobsPage.Report(host, true, List.of()));
           default -> null;
@@ -258,22 +255,17 @@ public final class SimulatedMachines {
       case "GET/copy" ->
           own > asked
               ? record()
-              : Response.empty(
-                  204,
-                  older.contains(host)
-                      ? new Headers()
-                      : Headers.of(BackendHeaders.LAYOUT_REVISION, "" + own));
+              : Response.empty(204, Headers.of(BackendHeaders.LAYOUT_REVISION, "" + own));
       case "PUT/copy" -> {
         revisions.put(host, Math.max(own, asked));
         yield Response.empty(204);
       }
       case "PATCH/copy" -> {
-        boolean fits = !older.contains(host) && request.rawQuery().equals("revision=" + own);
+        boolean fits = request.rawQuery().equals("revision=" + own);
         revisions.put(host, fits ? asked : own);
-        yield Response.empty(fits ? 204 : older.contains(host) ? 405 : 412);
+        yield Response.empty(fits ? 204 : 412);
       }
-      case "POST/copy", "POST/settled" ->
-          Response.empty(older.contains(host) ? 405 : own == asked ? 204 : 412);
+      case "POST/copy", "POST/settled" -> Response.empty(own == asked ? 204 : 412);
       default -> Response.empty(204);
     };
   }
@@ -321,20 +313,8 @@ public final class SimulatedMachines {
                         false,
                         null))
             .toList();
-    int format =
-        older.contains(host) ? DeviceIdentity.SCALE_FORMAT - 1 : DeviceIdentity.FORMAT_VERSION;
     return new NodeReport(
-        "object",
-        "1",
-        host,
-        NOW,
-        Instant.now(),
-        null,
-        true,
-        format,
-        older.contains(host) ? 0 : LayoutFormat.VERSION,
-        older.contains(host) ? 0 : Version.GENERATION,
-        disks);
+        "object", "1", host, NOW, Instant.now(), null, DeviceIdentity.FORMAT_VERSION, disks);
   }
 
   private DevicesReport devices(Endpoint server) {

@@ -44,7 +44,6 @@ final class FakeMachines extends Ticker {
 
   final Set<String> down = new HashSet<>();
   final Set<String> stopping = new HashSet<>();
-  final Set<String> older = new HashSet<>();
   final Set<String> offline = new HashSet<>();
   final Set<String> voteless = new HashSet<>();
   final Set<String> unfilled = new HashSet<>();
@@ -154,10 +153,7 @@ final class FakeMachines extends Ticker {
                       : Response.text(200, "ready"));
           case "/recon/martlet/devices" -> json(Map.of("devices", devices(host)));
           case "/recon/martlet/replication" -> json(replication(host));
-          default ->
-              older.contains(host)
-                  ? completedFuture(Response.text(404, "no such page"))
-                  : vague.contains(host) ? json(Map.of()) : page(host).answer(request);
+          default -> vague.contains(host) ? json(Map.of()) : page(host).answer(request);
         };
     afterAnswer.accept(host, request);
     return answer;
@@ -190,23 +186,24 @@ final class FakeMachines extends Ticker {
   }
 
   private Map<String, Object> replication(String host) {
-    Map<String, Object> rings = new HashMap<>();
-    boolean complete = DISKS.stream().noneMatch(disk -> unfilled.contains(host + "/" + disk));
-    Quorum.of(cluster).forEach(ring -> rings.put(ring.name(), Map.of("complete", complete)));
     List<Map<String, Object>> repairs =
         Quorum.of(cluster).stream()
             .filter(ring -> ring.of() instanceof Quorum.Of.Fragments)
             .flatMap(ring -> DISKS.stream().map(disk -> repair(host, disk, ring.name())))
             .toList();
-    return Map.of("rings", rings, "fragments", repairs);
+    return Map.of("fragments", repairs);
   }
 
   private Map<String, Object> repair(String host, String disk, String ring) {
-    Map<String, Object> repair = new HashMap<>(Map.of("device", disk, "space", ring, "left", 0));
-    if (!older.contains(host)) {
-      repair.put("filled", !unfilled.contains(host + "/" + disk));
-      repair.put("unreached", missedByPass.getOrDefault(host + "/" + disk, List.of()));
-    }
-    return repair;
+    String name = host + "/" + disk;
+    return Map.of(
+        "device",
+        disk,
+        "space",
+        ring,
+        "filled",
+        !unfilled.contains(name),
+        "unreached",
+        missedByPass.getOrDefault(name, List.of()));
   }
 }

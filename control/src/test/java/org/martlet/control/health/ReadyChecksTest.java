@@ -82,10 +82,10 @@ class ReadyChecksTest {
   }
 
   @Test
-  void aPeerThatCannotTellDelaysItForALimitedTime() throws Exception {
+  void aPeerThatNeverReachesItDelaysItForALimitedTime() throws Exception {
     machines = new FakeMachines(directory, THREE);
     MemberCheck check = member("m1");
-    machines.older.add("m2");
+    machines.cuts.add("m2>m1");
     assertThat(whyNot(check)).startsWith("starting");
     machines.pass(MemberCheck.ARRIVAL);
     assertThat(whyNot(check)).isEmpty();

@@ -98,15 +98,6 @@ class StopCheckTest {
   }
 
   @Test
-  void machinesOfAnOlderReleaseAreJudgedByWhatTheyTell() throws Exception {
-    start(CODED);
-    machines.older.addAll(List.of("m1", "m2"));
-    assertThat(machines.check("m1").reserve()).isEqualTo(Verdict.YES);
-    machines.unfilled.add("m2/d1");
-    assertThat(machines.check("m1").look().answer()).isEqualTo(Answer.NOT_NOW);
-  }
-
-  @Test
   void aPreviousRingNeedsItsMajorityToo() throws Exception {
     start(THREE);
     RingHolder rings = machines.cluster.containerRing();

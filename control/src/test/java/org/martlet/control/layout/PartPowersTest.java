@@ -3,7 +3,6 @@ package org.martlet.control.layout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.fail;
 import static org.martlet.control.layout.Layouts.NOW;
 import static org.martlet.control.layout.Layouts.TERABYTE;
 import static org.martlet.control.layout.Layouts.at;
@@ -34,22 +33,21 @@ class PartPowersTest {
   }
 
   @Test
-  void aSmallClusterKeepsItsRingsAndAsksNobody() {
+  void aSmallClusterKeepsItsRings() {
     Layout small = grownBy(4);
     Layout coarse = Layout.first(machine(1, "", 1, 1, 1), 4);
     for (Layout layout : List.of(small, coarse)) {
-      assertThat(PartPowers.raised(layout, () -> fail("it has asked"))).isSameAs(layout);
+      assertThat(PartPowers.raised(layout)).isSameAs(layout);
     }
   }
 
   @Test
-  void thePartPowerFollowsTheDisksOnceAllMachinesAreUpgraded() {
+  void thePartPowerFollowsTheDisks() {
     Layout rack = grownBy(12);
 
-    assertThat(wanted(PartPowers.raised(rack, () -> false))).containsExactly(12, 12, 12);
-    assertThat(wanted(PartPowers.raised(rack, () -> true))).containsExactly(12, 12, 14);
-    assertThat(wanted(PartPowers.raised(grownBy(300), () -> true))).containsExactly(16, 16, 18);
-    assertThat(Pending.of(PartPowers.raised(rack, () -> true)).lines())
+    assertThat(wanted(PartPowers.raised(rack))).containsExactly(12, 12, 14);
+    assertThat(wanted(PartPowers.raised(grownBy(300)))).containsExactly(16, 16, 18);
+    assertThat(Pending.of(PartPowers.raised(rack)).lines())
         .endsWith("raise the part power of the ring object to 14");
   }
 
@@ -113,7 +111,7 @@ class PartPowersTest {
     }
     Layout many = hall.withRings(rings);
 
-    assertThat(PartPowers.raised(many, () -> true).objects().wantedPartPower()).isBetween(13, 16);
+    assertThat(PartPowers.raised(many).objects().wantedPartPower()).isBetween(13, 16);
     assertThatThrownBy(() -> PartPowers.chosen(many, 18)).hasMessageContaining("would not fit");
     assertThatThrownBy(() -> PartPowers.chosen(hall, 19)).hasMessageContaining("not in 1..18");
   }

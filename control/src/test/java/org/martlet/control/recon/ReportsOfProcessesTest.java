@@ -10,9 +10,11 @@ import org.martlet.common.json.Json;
 import org.martlet.common.json.Lenient;
 
 final class ReportsOfProcessesTest {
+  /// The files are from an earlier generation, whose reports the status reads, too.
   private static <T extends Record> void keepsItsBytes(String name, Class<T> type) {
     String golden = Golden.text(name);
-    assertThat(Json.text(Lenient.read(golden.getBytes(UTF_8), type))).isEqualTo(golden);
+    assertThat(Json.text(Lenient.read(golden.getBytes(UTF_8), type)))
+        .isEqualTo(golden.replace("\"majorities\":true,", ""));
   }
 
   @Test

@@ -16,7 +16,6 @@ class ConsistencyReadingTest {
   private static final List<Long> ONE_AWAY = List.of(0L, 0L, 12L, 4L);
   private static final List<Long> TWO_AWAY = List.of(0L, 8L, 8L, 0L);
 
-  private List<String> older = List.of();
   private Optional<Instant> continued = Optional.empty();
   private long handoffs;
   private long due;
@@ -46,13 +45,13 @@ class ConsistencyReadingTest {
             List.of(),
             List.of());
     ClusterStatus.Reads reads =
-        new ConsistencyReading(StoragePolicies.single(consistency), older, continued)
+        new ConsistencyReading(StoragePolicies.single(consistency), continued)
             .status(
                 new ClusterStatus.Copies("", "", true, List.of(copies)),
                 List.of(pass),
                 new ClusterStatus.Outbox(0, due, 0));
     List<String> problems =
-        ConsistencyReading.notes(reads).stream().map(ClusterStatus.Warning::problem).toList();
+        ConsistencyReading.note(reads).stream().map(ClusterStatus.Warning::problem).toList();
     assertThat(reads.current()).isEqualTo(problems.isEmpty());
     return problems;
   }
@@ -64,14 +63,6 @@ class ConsistencyReadingTest {
     assertThat(problems(AVAILABLE, TWO_AWAY))
         .containsExactly(
             "reads may be stale: some names have no majority of their replicas online");
-  }
-
-  @Test
-  void thePromiseBeginsWhenTheLastServerIsNew() {
-    older = List.of("a:1", "b:1", "c:1", "d:1", "e:1");
-
-    assertThat(problems(STRONG, ONE_AWAY))
-        .containsExactly("reads may be stale: an older release runs on a:1, b:1, c:1 and 2 more");
   }
 
   @Test

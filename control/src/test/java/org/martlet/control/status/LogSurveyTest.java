@@ -85,12 +85,12 @@ class LogSurveyTest {
   }
 
   @Test
-  void serversOfAnOlderVersionAreNamedWithoutAlarm() {
-    survey.add("n1:6200", new StorageNodes.Reply<>(404, null, "it does not know the request"));
+  void serversWithoutAReportAreNamedWithTheirFaults() {
+    survey.add("n1:6200", new StorageNodes.Reply<>(503, null, "it answers 503: busy"));
     survey.add("n2:6200", new StorageNodes.Reply<>(0, null, "no answer: refused"));
     assertThat(survey.report().silent())
         .containsExactly(
-            new LogSurvey.Silent("n1:6200", "it runs an older version, which cannot do this yet"),
+            new LogSurvey.Silent("n1:6200", "it answers 503: busy"),
             new LogSurvey.Silent("n2:6200", "no answer: refused"));
   }
 }

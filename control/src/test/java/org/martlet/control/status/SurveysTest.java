@@ -54,21 +54,17 @@ class SurveysTest {
       String host = "m" + number;
       meters.put(host, new SimpleMeterRegistry());
       consoles.put(host, console(machines, meters.get(host), now::get));
-      pages.put(
-          host,
-          new SurveyPage(
-              cluster.signature(InstantSource.system()), cluster.ringSeal(), Runnable::run));
+      pages.put(host, new SurveyPage(cluster.signature(InstantSource.system()), Runnable::run));
       pages.get(host).servedBy(consoles.get(host));
     }
-    // An older proxy takes the path for a bucket and an object, which a tenant may have made.
-    HttpHandler objects = any -> completedFuture(Response.text(200, "{}"));
+    HttpHandler missing = any -> completedFuture(Response.empty(404));
     machines.otherPages =
         (server, request) ->
             server.port() != 8080
                 ? completedFuture(Response.empty(404))
                 : Optional.ofNullable(pages.get(server.host()))
-                    .map(page -> page.beforeProxy(objects))
-                    .orElse(objects)
+                    .map(page -> page.beforeProxy(missing))
+                    .orElse(missing)
                     .handle(new Received(request));
   }
 
@@ -179,7 +175,7 @@ class SurveysTest {
   }
 
   @Test
-  void amongOlderMachinesAConsoleSurveysForItselfAndTakesNoObjectForASurvey() throws Exception {
+  void aConsoleThatFindsNoOtherSurveysForItself() throws Exception {
     start(8);
     pages.clear();
 

@@ -14,7 +14,6 @@ import static org.martlet.control.status.Problem.MIRROR_SOURCE_SILENT;
 import static org.martlet.control.status.Problem.NOT_READY;
 import static org.martlet.control.status.Problem.NO_MAJORITY;
 import static org.martlet.control.status.Problem.NO_REPORT;
-import static org.martlet.control.status.Problem.OLDER_RELEASE;
 import static org.martlet.control.status.Problem.OTHER_GENERATION;
 import static org.martlet.control.status.Problem.SERVICE_ERRORS;
 
@@ -313,23 +312,11 @@ class ServerRemediesIT extends RemedyCase {
     return server;
   }
 
-  /// No release without majorities was published. Its proxy knows none of the pages of the status.
-  @Test
-  @Cures(OLDER_RELEASE)
-  void anOldProxyIsUpgraded() throws IOException {
-    upgradeProxy(404, () -> site.await(OLDER_RELEASE).says("finish the upgrade"));
-  }
-
   /// A proxy of an earlier generation refuses the signature, and names no generation.
   @Test
   @Cures(OTHER_GENERATION)
   void aProxyOfAnotherGenerationIsUpgraded() throws IOException {
-    upgradeProxy(401, () -> site.await(OTHER_GENERATION).says("install the same release"));
-  }
-
-  /// @param status of every response of the old proxy
-  private void upgradeProxy(int status, Runnable awaitProblem) throws IOException {
-    HttpServer old = standIn(new AtomicInteger(status));
+    HttpServer old = standIn(new AtomicInteger(401));
     int port = old.getAddress().getPort();
     String alone;
     try {
@@ -337,7 +324,7 @@ class ServerRemediesIT extends RemedyCase {
       alone =
           machine.edit("cluster.toml", text -> text.replace("[cluster]\n", "[cluster]\n" + line));
 
-      awaitProblem.run();
+      site.await(OTHER_GENERATION).says("install the same release");
     } finally {
       old.stop(0);
     }

@@ -13,7 +13,6 @@ import org.martlet.control.admission.Credential;
 import org.martlet.control.admission.JoinClient;
 import org.martlet.control.admission.JoinResponse;
 import org.martlet.control.admission.JoinToken;
-import org.martlet.control.change.Releases;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
@@ -171,10 +170,6 @@ final class Joining {
     Member own = Setup.member(home, home.machine());
     Cluster cluster = ServerFiles.cluster(home.clusterFile());
     try (NodeClient client = new NodeClient(cluster, ANSWER)) {
-      Layout copy = member.record();
-      if (member.options().location().region().isPresent() && !copy.namesRegions()) {
-        Releases.requireRegions(client, copy);
-      }
       Layout stored = new LayoutStore(cluster, client).change(layout -> entered(layout, own));
       if (!home.isServed()) {
         new LayoutFile(home.rings()).write(stored);

@@ -7,12 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.martlet.common.protocol.Refused;
 import org.martlet.control.api.ClusterFacts;
-import org.martlet.control.api.Feature;
 import org.martlet.control.api.RingPlan;
 import org.martlet.control.capacity.CapacityHistory;
 import org.martlet.control.change.ConsoleChanges;
 import org.martlet.control.change.Installation;
-import org.martlet.control.change.OlderServers;
 import org.martlet.control.change.SharedSettings;
 import org.martlet.control.cluster.AccountNames;
 import org.martlet.control.cluster.Cluster;
@@ -41,8 +39,7 @@ public record ControlPlane(
     LogLevels levels,
     RingPlans plans,
     ConsoleChanges changes,
-    SharedSettings shared,
-    OlderServers older)
+    SharedSettings shared)
     implements ClusterFacts, AutoCloseable {
   private static final Duration ANSWER = Duration.ofSeconds(30);
 
@@ -68,8 +65,7 @@ public record ControlPlane(
         new LogLevels(cluster),
         new RingPlans(cluster, installation.builders(), runtime.clock()),
         new ConsoleChanges(cluster, client, installation, new MachineDisks(cluster, client)::of),
-        new SharedSettings(cluster, client),
-        new OlderServers(cluster, client));
+        new SharedSettings(cluster, client));
   }
 
   @Override
@@ -156,11 +152,6 @@ public record ControlPlane(
   @Override
   public SettingsOverview change(SettingsChange change) throws Refused {
     return orRefused(() -> shared.changeByLogIn(change));
-  }
-
-  @Override
-  public Optional<String> refusal(Feature feature) {
-    return older.refusal(feature);
   }
 
   private static <T> T orRefused(Supplier<T> work) throws Refused {

@@ -156,7 +156,7 @@ public final class SharedRuntime implements AutoCloseable {
             instance.id(),
             cluster.signature(clock),
             waiting);
-    this.surveys = new SurveyPage(cluster.signature(clock), cluster.ringSeal(), waiting);
+    this.surveys = new SurveyPage(cluster.signature(clock), waiting);
     this.following = LayoutFollowing.start(cluster, client);
     this.health =
         new HealthPage(

@@ -22,7 +22,6 @@ import org.martlet.common.http.wire.TestLoops;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.LayoutRescue;
-import org.martlet.control.cluster.LayoutStore;
 import org.martlet.control.cluster.NodeClient;
 import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.layout.Layout;
@@ -34,21 +33,6 @@ import org.martlet.launcher.serve.Setup;
 class LayoutStoreIT {
   /// No other test uses it.
   private static final String ADDRESS = "127.0.2.22";
-
-  @Test
-  void serversOfAnOlderReleaseAreNotTakenForDeadOnes(@TempDir Path work) throws IOException {
-    HttpHandler older =
-        server -> CompletableFuture.completedFuture(Response.text(400, "Invalid path"));
-    try (EventLoops loops = TestLoops.start(1);
-        HttpServer server = HttpServer.start(HttpServerConfig.on(ADDRESS, 0), loops, older)) {
-      Cluster cluster = found(work, server);
-      try (NodeClient client = new NodeClient(cluster, Duration.ofSeconds(30))) {
-        assertThatThrownBy(new LayoutStore(cluster, client)::read)
-            .hasMessageContainingAll(ADDRESS, "older release")
-            .hasMessageNotContaining("--force");
-      }
-    }
-  }
 
   @Test
   void aRescueDoesNotGoAroundAMajorityThatRefuses(@TempDir Path work) throws IOException {

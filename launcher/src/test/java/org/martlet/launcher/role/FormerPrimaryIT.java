@@ -44,10 +44,15 @@ class FormerPrimaryIT extends NodeCase {
   private static final List<String> RINGS = List.of("object", "container");
   private static final String SETTLED =
       """
-      {"paused": false, "holdings": [], "repairs": [], "services": [], "rings": {
-        "object": {"version": 2, "settled": true, "complete": true},
-        "container": {"version": 2, "settled": true, "complete": true}}}
-      """;
+      {"paused": false, "holdings": [], "fragments": [], "repairs": [], "services": [],
+       "waiting_part_bytes": 0, "rings": {"object": RING, "container": RING}}
+      """
+          .replace(
+              "RING",
+              """
+              {"version": 2, "departed": [], "former_servers": [], "settled": true,
+               "complete": true, "newcomers": false}
+              """);
 
   private HttpServer former;
 

@@ -7,14 +7,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.martlet.common.json.OrEmpty;
 import org.martlet.common.model.ObjectPath;
-import org.martlet.control.api.Feature;
 import org.martlet.proxyserver.admin.AdminCall;
 import org.martlet.proxyserver.admin.None;
 import org.martlet.proxyserver.admin.Operation;
 import org.martlet.proxyserver.admin.Paging;
 import org.martlet.proxyserver.admin.Right;
 import org.martlet.proxyserver.admin.Route;
-import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.front.ApiCode;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.usage.GivenNames;
@@ -28,8 +26,7 @@ import org.martlet.storageservice.remote.Remotes.RemoteInfo;
 import org.martlet.storageservice.wiring.StorageService;
 
 /// Lets operators name other stores. No response has a secret.
-public record RemoteRequests(
-    StorageService service, Remotes.Uses uses, GivenNames names, ReleaseGuard releases) {
+public record RemoteRequests(StorageService service, Remotes.Uses uses, GivenNames names) {
   public static final Operation<Paging, None, RemotePage> LIST =
       Operation.read("listRemotes", "GET /remotes", Right.READER, "Lists the remotes.")
           .with(Paging.class)
@@ -119,14 +116,10 @@ public record RemoteRequests(
       throws IOException, InterruptedException {
     String name = call.parameters().remote();
     call.changes(name);
-    RemoteAccess access = call.body();
-    if (access.sessionToken().isPresent() || !access.buckets().isEmpty() || access.virtualHosts()) {
-      releases.require(Feature.REMOTE_OPTIONS);
-    }
     try {
       return service
           .remotes()
-          .add(name, access, call.parameters().replacing(), uses)
+          .add(name, call.body(), call.parameters().replacing(), uses)
           .orElseThrow(
               () ->
                   new ApiException(

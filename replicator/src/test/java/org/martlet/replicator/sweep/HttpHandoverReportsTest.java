@@ -17,22 +17,27 @@ final class HttpHandoverReportsTest {
 
   private static String report(String more, String... holdings) {
     return """
-        {'paused': false, 'repairs': [], 'services': [], 'holdings': [%s], 'rings': {'object': {
-          'version': 2, 'settled': false, 'complete': true,
+        {'paused': false, 'repairs': [], 'services': [], 'fragments': [], 'waiting_part_bytes': 0,
+         'holdings': [%s], 'rings': {'object': {
+          'version': 2, 'settled': false, 'complete': true, 'newcomers': false,
           'former_servers': [{'ip': '127.0.0.1', 'port': 7}] %s}}}
         """
-        .formatted(String.join(",", holdings), more);
+        .formatted(
+            String.join(",", holdings),
+            more.contains("departed") ? more : more + ", 'departed': []");
   }
 
   private static String holding(String space, String device, String ring) {
     return """
         {'space': '%s', 'device': '%s', 'ring': {%s}, 'faults': [],
-         'pass': {'number': 1, 'phase': 'idle', 'done': 0, 'left': 0, 'waiting': []},
+         'pass': {'number': 1, 'phase': 'idle', 'done': 0, 'left': 0, 'waiting': [],
+           'peers_down': []},
          'moved': {'objects': 0, 'bytes': 0, 'bytes_per_second': 0},
          'backlog': {'handoff_partitions': 0, 'handoffs_kept': 0, 'handoffs_held': 0,
            'tombstones_kept': 0}}
         """
-        .formatted(space, device, ring);
+        .formatted(
+            space, device, ring.contains("delivered") ? ring : ring + ", 'delivered': false");
   }
 
   private static Report read(String json) {
@@ -75,7 +80,8 @@ final class HttpHandoverReportsTest {
   @Test
   void aReportThatLacksAFieldProvesNothing() {
     String json = report("", holding("object", "a", "'version': 2, 'settled': false"));
-    for (String field : List.of("complete", "holdings", "space", "settled")) {
+    for (String field :
+        List.of("complete", "holdings", "space", "settled", "departed", "newcomers", "delivered")) {
       assertThatIllegalArgumentException()
           .as(field)
           .isThrownBy(() -> read(json.replace("'" + field + "':", "'renamed':")));

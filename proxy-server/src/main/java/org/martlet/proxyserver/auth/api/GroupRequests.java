@@ -122,7 +122,7 @@ public record GroupRequests(
       List<String> policies,
       Optional<Instant> created) {}
 
-  /// @param groups only if they were asked for, and not from earlier releases
+  /// @param groups only if they were asked for
   @JsonInclude(Include.NON_ABSENT)
   public record GroupPage(
       String account, List<String> disabled, Optional<List<Group>> groups, Optional<String> next) {}

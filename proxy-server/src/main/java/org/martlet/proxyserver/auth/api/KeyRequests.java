@@ -136,7 +136,6 @@ public record KeyRequests(KeyAdministration keys) {
   /// An access key without its secret.
   ///
   /// @param expires empty for never
-  /// @param disabled earlier releases do not tell, and have no such keys
   /// @param policy empty if none limits the key
   public record KeyInfo(
       String accessKeyId,
@@ -145,7 +144,7 @@ public record KeyRequests(KeyAdministration keys) {
       Instant created,
       Optional<Instant> expires,
       boolean readOnly,
-      @OrEmpty boolean disabled,
+      boolean disabled,
       @JsonInclude(Include.NON_ABSENT) Optional<String> policy,
       @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings,
       @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean admin) {}
@@ -168,17 +167,12 @@ public record KeyRequests(KeyAdministration keys) {
       @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean userDisabled,
       @OrEmpty @JsonInclude(Include.NON_DEFAULT) boolean unreadable) {}
 
-  /// @param maxPerUser earlier releases do not tell
   /// @param next empty on the last page
   @JsonInclude(Include.NON_ABSENT)
   public record Page(
-      List<Listed> keys,
-      Optional<Integer> maxPerUser,
-      Optional<Long> maxLifeSeconds,
-      Optional<String> next) {}
+      List<Listed> keys, int maxPerUser, Optional<Long> maxLifeSeconds, Optional<String> next) {}
 
-  /// Asks for a key. What is false or empty is left out, since a proxy refuses fields that it does
-  /// not know.
+  /// Asks for a key. What is false or empty is left out.
   ///
   /// @param user empty for the sender
   @JsonInclude(Include.NON_DEFAULT)
@@ -266,7 +260,7 @@ public record KeyRequests(KeyAdministration keys) {
             new Paging(query.after, query.limit).size());
     return new Page(
         page.keys().stream().map(KeyRequests::listed).toList(),
-        Optional.of(keys.maxPerUser()),
+        keys.maxPerUser(),
         keys.maxLife(manager).map(Duration::toSeconds),
         page.next());
   }

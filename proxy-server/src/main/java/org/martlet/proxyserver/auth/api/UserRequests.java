@@ -146,7 +146,6 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
   ///
   /// @param groups cluster groups
   /// @param memberOf the groups that the account lists with this member
-  /// @param disabled earlier releases do not tell, and have no such users
   /// @param valid only in lists: whether the proxy can open the user's key
   /// @param key only if the proxy has just made it
   /// @param keyFromOwner whether an owner of the account may know the password
@@ -157,7 +156,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> memberOf,
       Instant created,
       Instant keyCreated,
-      @OrEmpty boolean disabled,
+      boolean disabled,
       Optional<Boolean> valid,
       Optional<String> key,
       @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> warnings,
@@ -179,7 +178,6 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       @OrEmpty @JsonInclude(Include.NON_EMPTY) List<String> memberOf) {}
 
   /// @param key empty to have one made
-  /// @param disabled earlier releases refuse a request that has it
   @JsonInclude(Include.NON_ABSENT)
   public record NewUser(
       @OrEmpty boolean keepAccessKeys,

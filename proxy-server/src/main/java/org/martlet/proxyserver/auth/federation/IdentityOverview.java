@@ -8,22 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.martlet.common.json.OrEmpty;
 import org.martlet.identity.MappingRule;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.storageservice.policy.Principal;
 
 /// Who the sender is, and the providers with those rules that the sender may see. No provider is
 /// asked.
-///
-/// @param accountPrefixes earlier releases tell none
 public record IdentityOverview(
     String user,
     String account,
     String role,
     boolean owner,
     String accountPrefix,
-    @OrEmpty List<String> accountPrefixes,
+    List<String> accountPrefixes,
     List<Provider> providers) {
   public record Provider(String name, String kind, List<Rule> rules) {}
 

@@ -35,14 +35,13 @@ public record Administration(
       RemovedUsers removed,
       Predicate<String> isExternal,
       Authorizer authorizer,
-      InstantSource clock,
-      ReleaseGuard releases) {
+      InstantSource clock) {
     var rights = new ManagerRights(auth);
     var directory = new AccountDirectory(users, auth, stored, isExternal, rights, clock);
     var guard = new KeyGuard(keys, users::hasKey);
     return new Administration(
         new UserAdministration(users, auth, keys, guard, removed, directory, rights),
-        new GroupAdministration(directory, stored.groups(), users, auth, rights, releases),
+        new GroupAdministration(directory, stored.groups(), users, auth, rights),
         new KeyAdministration(keys, guard, rights, authorizer),
         new PolicyAdministration(directory, stored, rights),
         rights,

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.martlet.control.api.Feature;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.policy.AccountPolicies;
@@ -32,7 +31,6 @@ public final class GroupAdministration {
   private final StoredUsers users;
   private final ReloadableAuth auth;
   private final ManagerRights rights;
-  private final ReleaseGuard releases;
 
   /// @param members their logins, sorted
   /// @param created the epoch for a group that only users or attachments name
@@ -54,9 +52,7 @@ public final class GroupAdministration {
       DisabledGroups disabled,
       StoredUsers users,
       ReloadableAuth auth,
-      ManagerRights rights,
-      ReleaseGuard releases) {
-    this.releases = releases;
+      ManagerRights rights) {
     this.directory = directory;
     this.disabled = disabled;
     this.users = users;
@@ -112,7 +108,6 @@ public final class GroupAdministration {
     manager.changes("group:Create", name);
     rights.mustOwn(manager, manager.account());
     mustBeUsable(manager, name);
-    releases.require(Feature.GROUPS_OF_ACCOUNTS);
     boolean isOfCluster = directory.clusterGroups(manager.account()).containsKey(name);
     directory.change(
         manager,
@@ -146,7 +141,6 @@ public final class GroupAdministration {
       throws InterruptedException {
     manager.changes("group:AddMembers", name).detail("users", logins);
     mustTake(manager, name, logins);
-    releases.require(Feature.GROUPS_OF_ACCOUNTS);
     directory.change(
         manager,
         all ->
@@ -243,16 +237,12 @@ public final class GroupAdministration {
   public void setDisabled(Manager manager, String name, boolean isDisabled)
       throws InterruptedException {
     mustSwitch(manager, name, isDisabled);
-    if (isDisabled) {
-      releases.require(Feature.DISABLED_GROUPS);
-    }
     disabled.set(manager.account(), name, isDisabled);
   }
 
   /// Disables a group so that its members are refused everything, until it is enabled.
   public void lockOut(Manager manager, String name) throws InterruptedException {
     mustSwitch(manager, name, true);
-    releases.require(Feature.LOCKED_OUT_GROUPS);
     manager.audit().detail("locks_out", true);
     disabled.lockOut(manager.account(), name);
   }

@@ -34,9 +34,9 @@ import org.martlet.storageservice.rights.OwnUsers;
 ///
 /// - Shape: the id is a dot, the expiry in seconds, a dot, and the account in hexadecimal. The
 ///   secret is the id's HMAC with the cluster's secret.
-/// - Borrowers: for a stored user, a zero stands before the expiry, which earlier releases read,
-///   too. An object then names the user and the user's mark, and the key works only while that user
-///   is an enabled operator. For others, and on full disks, nothing is stored.
+/// - Borrowers: for a stored user, a zero stands before the expiry. An object then names the
+///   user and the user's mark, and the key works only while that user is an enabled operator. For
+///   others, and on full disks, nothing is stored.
 /// - Threads: any.
 public final class AccountKeys implements Authenticator {
   public static final Operation<None, Borrow, Lent> BORROW =

@@ -2,7 +2,6 @@ package org.martlet.proxyserver.auth.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.martlet.jobs.BucketDirectory;
 import org.martlet.proxyserver.admin.AdminRouter;
 import org.martlet.proxyserver.admin.AdminTable;
@@ -14,7 +13,6 @@ import org.martlet.proxyserver.auth.ReloadableAuth;
 import org.martlet.proxyserver.auth.keys.AccessKeyConfig;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.manage.Administration;
-import org.martlet.proxyserver.auth.manage.ReleaseGuard;
 import org.martlet.proxyserver.auth.manage.RemovedUsers;
 import org.martlet.proxyserver.auth.policy.IdentityPolicies;
 import org.martlet.proxyserver.auth.users.StoredUsers;
@@ -46,8 +44,7 @@ public final class MemoryApi {
             new RemovedUsers(new MemorySmallObjects(), new NoBuckets(), new FixedInfo(), auth),
             login -> login.endsWith("@corp"),
             authorizer,
-            around.clock(),
-            new ReleaseGuard(feature -> Optional.empty()));
+            around.clock());
     var guesses = new PasswordGuesses(around.clock(), around.random());
     List<Route<?, ?, ?>> routes =
         new ArrayList<>(new UserRequests(admin.users(), admin.rights(), auth).routes());
