@@ -150,7 +150,7 @@ class JobsIT {
     run(0, new ReplicationCommand(), "pause");
     assertThat(state("replication")).isEqualTo("paused");
     assertThat(state("expirer")).isEqualTo("waiting");
-    jobs(0, "resume replication");
+    jobs(0, "resume repair");
     assertThat(state("replication")).isIn("running", "idle");
 
     for (String service : new String[] {"replication", "scrubbing"}) {
@@ -163,10 +163,10 @@ class JobsIT {
   void whatIsNotPossibleIsRefusedWithItsReason() throws IOException {
     assertThat(jobs(1, "pause reconstruction")).contains("it is a part of repair");
     assertThat(jobs(1, "rate expirer --bytes-per-second 2MiB")).contains("shares that of");
-    assertThat(jobs(1, "rate replication --bytes-per-second 5")).contains("1 MiB");
+    assertThat(jobs(1, "rate repair --bytes-per-second 5")).contains("1 MiB");
     assertThat(jobs(1, "pause move/test/none")).contains("no job or service has that name");
     assertThat(jobs(2, "pause")).contains("name a job or a service");
-    assertThat(jobs(2, "rate replication")).contains("give a rate");
+    assertThat(jobs(2, "rate repair")).contains("give a rate");
     assertThat(jobs(2, "pause expirer --objects-per-second 1")).contains("takes no rate");
 
     for (String signature : new String[] {"", "X-Backend-Signature: wrong\r\n"}) {

@@ -168,7 +168,7 @@ class ServeIT {
     String holder = work.resolve(body.at("/fragments/0/place/device").asString()).toString();
 
     MartletProcess.Finished found =
-        run("object-info", holder, name, "--policy=1", "--fragment", fragment);
+        run("object-info", holder, name, "--policy-index=1", "--fragment", fragment);
     assertThat(found.exitCode()).as(found.output()).isZero();
     assertThat(found.output())
         .contains("which no server has open", "here, and sound", "300000 bytes");

@@ -204,6 +204,6 @@ class StatusIT {
   void aMistakeAndAClusterThatIsNotThereAreNotHealth() {
     assertThat(run("status", "--watch", "0").exitCode()).isEqualTo(2);
     assertThat(run("where", "/AUTH_test//o").exitCode()).isEqualTo(2);
-    assertThat(run("where", "--policy", "7", "/AUTH_test/c/small").exitCode()).isEqualTo(2);
+    assertThat(run("where", "--policy-index", "7", "/AUTH_test/c/small").exitCode()).isEqualTo(2);
   }
 }

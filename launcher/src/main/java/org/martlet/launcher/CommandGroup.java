@@ -26,7 +26,7 @@ record CommandGroup(String heading, List<Object> commands) {
     StringBuilder text = new StringBuilder();
     for (Object command : commands) {
       CommandLine known = help.commandSpec().subcommands().get(name(command));
-      if (known != null && !isHidden(known) && which.test(known.getCommandName())) {
+      if (known != null && which.test(known.getCommandName())) {
         String name = "  " + known.getCommandName();
         text.append(
             Sheet.wrapped(
@@ -36,11 +36,6 @@ record CommandGroup(String heading, List<Object> commands) {
       }
     }
     return text.isEmpty() ? "" : "%n%s:%n%s".formatted(heading, text);
-  }
-
-  /// Former names are hidden: they work, but nothing lists or proposes them.
-  static boolean isHidden(CommandLine command) {
-    return command.getCommandSpec().usageMessage().hidden();
   }
 
   /// The description up to its first full stop or colon.

@@ -43,10 +43,7 @@ final class ManPagesCommand extends AboutCommands implements Callable<Integer> {
   }
 
   private static List<CommandLine> below(CommandLine command) {
-    return command.getSubcommands().values().stream()
-        .distinct()
-        .filter(one -> !CommandGroup.isHidden(one))
-        .toList();
+    return command.getSubcommands().values().stream().distinct().toList();
   }
 
   private static String title(CommandLine command) {

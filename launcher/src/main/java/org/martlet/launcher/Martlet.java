@@ -247,7 +247,6 @@ public final class Martlet implements Runnable {
             new JobsCommand(),
             new FsckCommand(Platform.system()),
             new ReplicationCommand(),
-            new ReplicationCommand.FormerName(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
             new ConfirmClockCommand(),

@@ -1,6 +1,5 @@
 package org.martlet.launcher;
 
-import com.google.common.collect.Maps;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -45,8 +44,7 @@ final class Suggestions {
     if (isRoot && OF_OBJECTS.contains(word)) {
       return Optional.of("For objects, use the web console, or a client such as aws or rclone.");
     }
-    Set<String> names =
-        Maps.filterValues(parent.subcommands(), one -> !CommandGroup.isHidden(one)).keySet();
+    Set<String> names = parent.subcommands().keySet();
     List<String> meant =
         SYNONYMS.stream()
             .filter(words -> words.contains(word))

@@ -95,10 +95,10 @@ class GrammarIT {
   }
 
   @Test
-  void explainTakesFormerAndNewNames() {
+  void explainTakesEachFormOfAPath() {
     for (String line :
         List.of(
-            "/photos/a --account shop --as shop:ann",
+            "/photos/a --account shop --user shop:ann",
             "photos/a --account shop --user shop:ann",
             "shop/photos/a --user shop:ann")) {
       assertThat(run(0, "access explain --do s3:GetObject " + line).out).startsWith("allowed");
@@ -130,8 +130,8 @@ class GrammarIT {
   }
 
   @Test
-  void repairHasBothNamesAndJsonKeepsTheFormerOne() {
-    run(0, "replication pause");
+  void repairIsCalledReplicationOnlyInJson() {
+    run(0, "repair pause");
     assertThat(json("repair status").at("/servers/0/paused").asBoolean()).isTrue();
     assertThat(run(0, "jobs list").out)
         .containsPattern("repair +paused")
@@ -142,12 +142,12 @@ class GrammarIT {
   }
 
   @Test
-  void aPasswordHasBothSpellings() throws IOException {
+  void aPasswordComesFromAFile() throws IOException {
     Path file = Files.writeString(root.resolve("password"), "correct horse\n");
-    for (String line :
-        List.of("reset-password shop:ann --password-file ", "new-key shop:ann --key-file ")) {
-      assertThat(run(0, "users " + line + file).out).isEqualTo("shop:ann has a new password\n");
-    }
+    assertThat(run(0, "users reset-password shop:ann --password-file " + file).out)
+        .isEqualTo("shop:ann has a new password\n");
+    assertThat(run(0, "users create shop:bob --key-file " + file).out)
+        .isEqualTo("shop:bob is created\n");
     assertThat(run(0, "users show shop:ann").out).containsPattern("cluster groups +\\.admin");
   }
 

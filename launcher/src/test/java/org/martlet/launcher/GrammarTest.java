@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.cli.options.GivenBucket;
 import org.martlet.control.operator.UserMistake;
@@ -79,7 +80,7 @@ class GrammarTest {
   }
 
   @Test
-  void everyFormerSpellingIsStillTaken() throws IOException {
+  void everySpellingThatScriptsMayUseIsTaken() throws IOException {
     List<String> lines =
         Resources.readLines(Resources.getResource(getClass(), "spellings.txt"), UTF_8);
     assertThat(lines).hasSizeGreaterThan(160);
@@ -103,19 +104,31 @@ class GrammarTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "replication pause",
-        "users new-key ann --key-file f",
-        "users password --key-file f",
-        "realm add r a=b --key-file f",
-        "access explain /b --as ann --do x",
-        "where b --policy 1 --timeout 5",
-        "quota a --policy p",
+        "users create ann --key-file f",
         "status --watch 0.5",
         "storage-policy --account a --bucket b",
         "jobs pause replication"
       })
-  void formerLinesNeedNoNewOption(String line) {
+  void linesOfScriptsNeedNoNewOption(String line) {
     assertThat(Martlet.commandLine(line.split(" ")).parseArgs(line.split(" ")).errors()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "replication pause, replication",
+    "users new-key ann, new-key",
+    "users reset-password ann --key-file f, --key-file",
+    "realm add r a=b --key-file f, --key-file",
+    "access explain /b --as ann --do x, --as",
+    "where b --policy 1, --policy",
+    "quota a --policy p, --policy"
+  })
+  void aRemovedSpellingIsRefusedByName(String line, String word) {
+    StringWriter err = new StringWriter();
+    String[] words = line.split(" ");
+    assertThat(Martlet.commandLine(words).setErr(new PrintWriter(err, true)).execute(words))
+        .isEqualTo(2);
+    assertThat(err.toString().lines().findFirst().orElseThrow()).contains(word);
   }
 
   @Test
@@ -226,7 +239,7 @@ class GrammarTest {
   }
 
   @Test
-  void bashCompletesCommandsAndOptionsButNoFormerNames(@TempDir Path work) throws Exception {
+  void bashCompletesCommandsAndOptionsButNoHiddenOnes(@TempDir Path work) throws Exception {
     Path script = Files.writeString(work.resolve("martlet"), printed("completion", "bash"));
     assertThat(completed(script, "rep")).isEqualTo("repair");
     assertThat(completed(script, "users res")).isEqualTo("reset-password");
@@ -250,7 +263,6 @@ class GrammarTest {
     assertThat(pages.resolve("martlet-up.1"))
         .content()
         .containsPattern("NAME\\W+martlet.*in this process: a proxy");
-    assertThat(pages.resolve("martlet-replication.1")).doesNotExist();
     assertThat(arguments())
         .allSatisfy(
             one ->
@@ -267,7 +279,6 @@ class GrammarTest {
 
   private static Stream<CommandLine> below(CommandLine parent) {
     return parent.getSubcommands().values().stream()
-        .filter(one -> !CommandGroup.isHidden(one))
         .flatMap(one -> Stream.concat(Stream.of(one), below(one)));
   }
 

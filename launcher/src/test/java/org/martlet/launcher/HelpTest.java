@@ -46,7 +46,6 @@ class HelpTest {
         .contains("S3", "console")
         .containsSubsequence("Start:", "  up ", "Inspect:", "  status ");
     assertThat(martlet.getSubcommands().keySet())
-        .filteredOn(name -> !CommandGroup.isHidden(martlet.getSubcommands().get(name)))
         .allMatch(name -> help.contains("\n  " + name + " "));
     assertThat(help.lines()).allMatch(line -> line.length() <= 100);
     assertThat(usage("ring")).contains("Commands:", "  push ").doesNotContain("Inspect:");

@@ -47,11 +47,6 @@ public final class ObjectInfoCommand extends InfoCommand {
       description = "Index of the bucket's storage policy; default: 0.")
   private int policyIndex;
 
-  @Option(names = "--policy", hidden = true)
-  void formerName(int given) {
-    policyIndex = given;
-  }
-
   @Option(
       names = "--fragment",
       paramLabel = "BODY-INDEX",

@@ -58,11 +58,6 @@ public final class RealmCommand extends CommandGroup {
             "Required: a file with the realm's key; - for standard input. A key in a second line is accepted, too.")
     private String keyFile = "";
 
-    @Option(names = "--key-file", hidden = true)
-    void formerName(String given) {
-      keyFile = given;
-    }
-
     private String keyText() {
       if (keyFile.isEmpty()) {
         throw new UserMistake("give the realm's key with --secret-file FILE");

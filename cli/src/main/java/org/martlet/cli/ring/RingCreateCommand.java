@@ -85,11 +85,6 @@ final class RingCreateCommand implements Callable<Integer> {
           "Also make the rings of this storage policy, to which --erasure applies; default: 0.")
   private int policy;
 
-  @Option(names = "--policy", hidden = true)
-  void formerName(int given) {
-    policy = given;
-  }
-
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Override

@@ -68,11 +68,6 @@ public final class QuotaCommand extends ApiCommand {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
-  @Option(names = "--policy", hidden = true)
-  void formerName(String given) {
-    policy = given;
-  }
-
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
     GivenBucket given = GivenBucket.parse(name);

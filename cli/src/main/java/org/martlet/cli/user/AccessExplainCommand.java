@@ -83,11 +83,6 @@ final class AccessExplainCommand extends UserCommand {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  @Option(names = "--as", hidden = true)
-  void formerName(String given) {
-    who = given;
-  }
-
   @Override
   Login login() {
     return login;

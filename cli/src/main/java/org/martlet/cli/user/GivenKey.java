@@ -22,8 +22,7 @@ final class GivenKey {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  @Option(names = "--key-file", hidden = true)
-  void formerName(String given) {
+  void readFrom(String given) {
     file = given;
   }
 

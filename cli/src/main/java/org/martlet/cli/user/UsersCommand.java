@@ -19,7 +19,6 @@ import picocli.CommandLine.Command;
       UsersShowCommand.class,
       UsersSetGroupsCommand.class,
       UsersNewKeyCommand.class,
-      UsersNewKeyCommand.FormerName.class,
       UsersPasswordCommand.class,
       UsersSwitchCommand.Disable.class,
       UsersSwitchCommand.Enable.class,

@@ -65,6 +65,12 @@ final class UsersCreateCommand extends LoginCommand {
 
   @Mixin private GivenKey key = new GivenKey();
 
+  /// Takes `--password-file` under the name that the manual's drill once showed.
+  @Option(names = "--key-file", hidden = true)
+  void keyFile(String file) {
+    key.readFrom(file);
+  }
+
   @Override
   void run(UserApi api, PrintWriter out) throws UserApi.Refused {
     String user = new DefaultAccount(api).login(name);

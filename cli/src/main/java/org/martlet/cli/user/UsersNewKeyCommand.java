@@ -18,11 +18,7 @@ import tools.jackson.databind.JsonNode;
       "Access keys keep working. If a key has the user's name as its id and the old password as its secret, the new password becomes its secret."
     },
     footer = {"", UserCommand.EXIT_CODES})
-sealed class UsersNewKeyCommand extends LoginCommand {
-  /// The name of earlier releases.
-  @Command(name = "new-key", hidden = true)
-  static final class FormerName extends UsersNewKeyCommand {}
-
+final class UsersNewKeyCommand extends LoginCommand {
   @Parameters(paramLabel = "[ACCOUNT:]USER", description = "The user.")
   private String user = "";
 

@@ -34,11 +34,6 @@ final class UsersPasswordCommand extends ApiCommand {
           "A file with the new password, in one line; - for standard input. Default: you type it.")
   private @Nullable String file;
 
-  @Option(names = "--key-file", hidden = true)
-  void formerName(String given) {
-    file = given;
-  }
-
   @Override
   protected void run(PrintWriter out) throws UserApi.Refused {
     String name =

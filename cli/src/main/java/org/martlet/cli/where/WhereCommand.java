@@ -59,11 +59,6 @@ public final class WhereCommand implements Callable<Integer> {
       description = "The object's storage policy; default: its bucket's.")
   private @Nullable Integer policyIndex;
 
-  @Option(names = "--policy", hidden = true)
-  void formerName(int given) {
-    policyIndex = given;
-  }
-
   @Option(
       names = "--handoffs",
       paramLabel = "N",
@@ -113,8 +108,7 @@ public final class WhereCommand implements Callable<Integer> {
   }
 
   private WhereReport byProxy() {
-    for (String option :
-        List.of("--policy-index", "--policy", "--handoffs", "--all", "--timeout")) {
+    for (String option : List.of("--policy-index", "--handoffs", "--all", "--timeout")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new UserMistake(option + " needs the cluster's files in place of a log-in");
       }

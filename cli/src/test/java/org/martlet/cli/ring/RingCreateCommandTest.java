@@ -56,7 +56,7 @@ class RingCreateCommandTest {
         .hasMessageContaining("loss of one machine");
     assertThat(directory).isEmptyDirectory();
 
-    assertThat(create("a b c --disk d1 --disk d2 --erasure 4+2 --policy 1"))
+    assertThat(create("a b c --disk d1 --disk d2 --erasure 4+2 --policy-index 1"))
         .contains(
             "object-1.ring.gz: made, with replicas: 3",
             "fragments-1.ring.gz: made, with replicas: 6");

@@ -12,10 +12,7 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.util.FileSize;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,9 +50,6 @@ public final class ProcessLog implements AutoCloseable {
   private static final String QUEUE = "queue";
 
   private final LoggerContext context;
-
-  /// The loggers that have their level from an earlier name. Guarded by this.
-  private final Set<String> followers = new HashSet<>();
 
   private final RepeatLimit repeats;
   private final RecentEvents recent;
@@ -142,8 +136,6 @@ public final class ProcessLog implements AutoCloseable {
     Level access = storageAccess == LogConfig.StorageAccess.NONE ? Level.OFF : Level.INFO;
     STORAGE_ACCESS.forEach(name -> context.getLogger(name).setLevel(access));
     config.levels().forEach((name, level) -> context.getLogger(name).setLevel(level.level()));
-    followers.clear();
-    followMoves();
   }
 
   /// Leaves out the routine lines of a start, if they would go to the screen by default.
@@ -173,29 +165,15 @@ public final class ProcessLog implements AutoCloseable {
   public synchronized void set(String name, Optional<LogLevel> level) {
     @Nullable Level given = level.map(LogLevel::level).orElse(null);
     if (given != null || !name.equals(ROOT)) {
-      followers.remove(name);
       context.getLogger(name).setLevel(given);
-      followMoves();
     }
-  }
-
-  /// Passes levels on to the classes that have moved. Longer names come later, and win.
-  private void followMoves() {
-    SortedMap<String, LogLevel> own = levels();
-    Map<String, LogLevel> passed = new HashMap<>();
-    own.forEach((name, level) -> MovedLoggers.following(name).forEach(to -> passed.put(to, level)));
-    passed.keySet().removeAll(own.keySet());
-    followers.forEach(name -> context.getLogger(name).setLevel(null));
-    followers.clear();
-    followers.addAll(passed.keySet());
-    passed.forEach((name, level) -> context.getLogger(name).setLevel(level.level()));
   }
 
   /// The present levels of all loggers with a level of their own.
   public synchronized SortedMap<String, LogLevel> levels() {
     SortedMap<String, LogLevel> levels = new TreeMap<>();
     for (Logger logger : context.getLoggerList()) {
-      if (logger.getLevel() != null && !followers.contains(logger.getName())) {
+      if (logger.getLevel() != null) {
         levels.put(logger.getName(), LogLevel.of(logger.getLevel()));
       }
     }

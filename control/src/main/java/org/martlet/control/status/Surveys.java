@@ -231,7 +231,7 @@ public final class Surveys implements AutoCloseable {
     }
   }
 
-  /// Does what `martlet replication resume` does.
+  /// Does what `martlet repair resume` does.
   ///
   /// @param user who wants it, for the log
   /// @throws IOException if a server does not do so

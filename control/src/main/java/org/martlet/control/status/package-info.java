@@ -1,5 +1,5 @@
 /// Looking at a running cluster and steering its background work, over HTTP: `martlet status`,
-/// `martlet replication`, `martlet log`.
+/// `martlet repair`, `martlet log`.
 ///
 /// Not here: single devices and objects (`device`). All facts come from the servers' answers at
 /// `/recon`; nothing is read from disks.

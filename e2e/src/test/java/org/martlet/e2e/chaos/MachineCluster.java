@@ -101,7 +101,8 @@ final class MachineCluster extends Cluster<ChaosMachine> {
   private Credentials createUser(ChaosMachine machine) throws IOException {
     String key = Files.writeString(options.work().resolve("key"), KEY).toString();
     String printed =
-        machine.must("users", "create", Credentials.USER, "--owner", "--s3-key", "--key-file", key);
+        machine.must(
+            "users", "create", Credentials.USER, "--owner", "--s3-key", "--password-file", key);
     return new Credentials(
         KEY,
         find("AWS_ACCESS_KEY_ID=(\\S+)", printed),

@@ -167,7 +167,7 @@ final class SiteWriters {
     Account here = work.here();
     Account there = work.there();
     String realm =
-        "realm add sites here=%s/v1 --allow-http --key-file %s"
+        "realm add sites here=%s/v1 --allow-http --secret-file %s"
             .formatted(here.cluster().url(), here.keyFile());
     here.operate(realm);
     there.operate(realm);

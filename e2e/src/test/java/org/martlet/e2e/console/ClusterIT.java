@@ -218,7 +218,7 @@ class ClusterIT extends UpCase {
     String martlet = MartletProcess.home().resolve("martlet").toString();
     String file = cluster.home().resolve("etc/cluster.toml").toString();
     assertThat(
-            MartletProcess.run(List.of(martlet, "replication", "--cluster", file, "pause"), null)
+            MartletProcess.run(List.of(martlet, "repair", "--cluster", file, "pause"), null)
                 .exitCode())
         .isZero();
     browser.press("Sign out");

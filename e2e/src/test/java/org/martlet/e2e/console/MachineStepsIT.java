@@ -115,7 +115,7 @@ class MachineStepsIT extends AdminCase {
     join(second);
     browser.awaitText("If one machine stops meanwhile");
     look("machine-plan");
-    first.paste("martlet replication pause");
+    first.paste("martlet repair pause");
     confirm("Add machine " + second.name());
     browser.awaitText("The data is moving");
     browser.reload();
@@ -159,7 +159,7 @@ class MachineStepsIT extends AdminCase {
     keyboard.press(second.name());
     browser.awaitText("Add a disk");
     look("machine");
-    first.paste("martlet replication pause");
+    first.paste("martlet repair pause");
     keyboard.press("Remove this machine");
     confirm("Drain and remove machine " + second.name());
     awaitResponse("machines", "all.record.machines[1].disks[0].share === 0");

@@ -41,7 +41,7 @@ class TwoDisksIT {
     assertThat(owner.put("/kept/o", BODY).statusCode()).isEqualTo(201);
     removed = key("create ops:gone --operator");
     replaced = key("create ops:ann --operator");
-    current = key("new-key ops:ann");
+    current = key("reset-password ops:ann");
     server.paste("martlet users remove ops:gone");
 
     Files.delete(server.disk("d2").resolve("device.json"));

@@ -239,7 +239,8 @@ public class Machine implements AutoCloseable {
     Waiting.until(
         Duration.ofMinutes(3),
         () -> {
-          if (status.get() != null) {
+          if (status.get() != null && run("repair pass").exitCode() == 2) {
+            // The upgrade tests begin with builds in which the command has this name.
             run("replication pass");
           }
           status.set(run("status"));

@@ -55,7 +55,7 @@ class PoliciesIT {
   private String explained(String who, String action) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of(MartletProcess.home().resolve("martlet").toString()));
-    command.addAll(List.of("access", "explain", "/photos/a", "--as", who, "--do", action));
+    command.addAll(List.of("access", "explain", "/photos/a", "--user", who, "--do", action));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder
         .environment()

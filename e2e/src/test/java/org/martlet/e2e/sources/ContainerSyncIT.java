@@ -33,7 +33,7 @@ class ContainerSyncIT {
         "own",
         "here=" + to.url() + "/v1",
         "--allow-http",
-        "--key-file=" + Files.writeString(work.resolve("key"), "of the realm"));
+        "--secret-file=" + Files.writeString(work.resolve("key"), "of the realm"));
     SwiftClient source = from.client();
     SwiftClient destination = to.client();
     String target = "//own/here/AUTH_" + to.account() + "/synced";

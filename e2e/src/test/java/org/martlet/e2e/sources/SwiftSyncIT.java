@@ -103,7 +103,7 @@ class SwiftSyncIT {
         .run(
             new RealmCommand(),
             0,
-            ("add " + line + " --key-file " + key + " --remote-ca " + authority.certificates())
+            ("add " + line + " --secret-file " + key + " --remote-ca " + authority.certificates())
                 .split(" "));
   }
 

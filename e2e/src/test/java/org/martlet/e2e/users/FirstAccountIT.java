@@ -93,12 +93,14 @@ class FirstAccountIT {
 
   private void nameNoAccount() throws Exception {
     assertThat(
-            martlet(0, "users create carol --group staff --key-file " + file("the first password")))
+            martlet(
+                0,
+                "users create carol --group staff --password-file " + file("the first password")))
         .contains("main:carol is created");
     martlet(0, "policies attach readonly --group staff");
     martlet(0, "policies attach writeonly --user carol");
     assertThat(martlet(0, "policies list")).contains("main:carol", "group staff");
-    String explain = "access explain /photos/a --as carol --do s3:GetObject";
+    String explain = "access explain /photos/a --user carol --do s3:GetObject";
     assertThat(martlet(0, explain)).startsWith("allowed");
 
     martlet(0, "groups disable staff");
@@ -167,7 +169,8 @@ class FirstAccountIT {
     Map<String, String> variables =
         Map.of("ST_AUTH", url(port) + "/auth/v1.0", "ST_USER", user, "ST_KEY", old);
     try (MartletProcess command =
-        MartletProcess.start(variables, "users", "password", "--key-file", file(next).toString())) {
+        MartletProcess.start(
+            variables, "users", "password", "--password-file", file(next).toString())) {
       assertThat(command.exitCode()).as(command::output).isEqualTo(exitCode);
       return command.output();
     }

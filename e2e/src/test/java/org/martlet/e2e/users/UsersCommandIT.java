@@ -40,7 +40,7 @@ class UsersCommandIT {
 
     Path chosen = work.resolve("chosen");
     Files.writeString(chosen, "correct horse\n");
-    assertThat(run(tenant, 0, "new-key", "prints:ann", "--key-file", chosen.toString()))
+    assertThat(run(tenant, 0, "reset-password", "prints:ann", "--password-file", chosen.toString()))
         .isEqualTo("prints:ann has a new password\n");
     assertThat(logIn(tenant, "prints:ann", key)).isEqualTo(401);
     assertThat(logIn(tenant, "prints:ann", "correct horse")).isEqualTo(200);

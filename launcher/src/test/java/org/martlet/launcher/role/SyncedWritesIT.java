@@ -59,9 +59,9 @@ class SyncedWritesIT extends CopyCase {
         Files.readString(file)
             .replace("bind_port = 0", "bind_port = " + url.replaceAll(".*:", "")));
     Files.writeString(root.resolve("key"), "first\nsecond\n");
-    realm(0, "add r here=URL --key-file KEY --allow-http --current here --max-file-size 1MiB");
-    realm(0, "add strict here=" + url.replace("http", "https") + "/v1 --key-file KEY");
-    realm(0, "add closed here=URL --key-file KEY --allow-http --account other");
+    realm(0, "add r here=URL --secret-file KEY --allow-http --current here --max-file-size 1MiB");
+    realm(0, "add strict here=" + url.replace("http", "https") + "/v1 --secret-file KEY");
+    realm(0, "add closed here=URL --secret-file KEY --allow-http --account other");
   }
 
   @BeforeEach
@@ -152,10 +152,10 @@ class SyncedWritesIT extends CopyCase {
         .doesNotContain("first", "second");
     assertThat(request("GET", "/info", "").body())
         .contains("\"R\":{\"clusters\":{\"HERE\":{\"current\":true}}}");
-    assertThat(realm(2, "add x here=URL --key-file KEY")).contains("--allow-http");
-    assertThat(realm(2, "add x URL --key-file KEY")).contains("each cluster once");
-    assertThat(realm(2, "add x here=URL/AUTH_a --key-file KEY")).contains("looks like");
-    assertThat(realm(1, "add R here=URL --key-file KEY --allow-http")).contains("--replace");
+    assertThat(realm(2, "add x here=URL --secret-file KEY")).contains("--allow-http");
+    assertThat(realm(2, "add x URL --secret-file KEY")).contains("each cluster once");
+    assertThat(realm(2, "add x here=URL/AUTH_a --secret-file KEY")).contains("looks like");
+    assertThat(realm(1, "add R here=URL --secret-file KEY --allow-http")).contains("--replace");
     assertThat(realm(1, "remove x")).contains("no such realm");
   }
 

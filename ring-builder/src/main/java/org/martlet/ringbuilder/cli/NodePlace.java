@@ -104,7 +104,7 @@ record NodePlace(
     return "ssh %s \"martlet object-info%s ${DEVICE:-/srv/node*}/%s %s\""
         .formatted(
             node.ip(),
-            policy > 0 ? " --policy " + policy : "",
+            policy > 0 ? " --policy-index " + policy : "",
             node.device(),
             quotedTwice(named.toString()));
   }

@@ -51,7 +51,7 @@ class GetNodesCommandTest {
     assertThat(shown.out().lines().filter(line -> line.contains("[Handoff]"))).hasSize(9);
     assertThat(shown.out())
         .contains(
-            "ssh 127.0.0.1 \"martlet object-info --policy 1 ${DEVICE:-/srv/node*}/d",
+            "ssh 127.0.0.1 \"martlet object-info --policy-index 1 ${DEVICE:-/srv/node*}/d",
             " '/AUTH_test/c/dir/ü \\$x'\"");
   }
 
