@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.encryption.EncryptionCommand;
 import org.martlet.cli.status.JobsCommand;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.jobs.JobsPage;
@@ -147,7 +147,7 @@ class JobsIT {
 
   @Test
   void replicationHasOnePauseAndOneRateForBothCommands() {
-    run(0, new ReplicationCommand(), "pause");
+    run(0, new RepairCommand(), "pause");
     assertThat(state("replication")).isEqualTo("paused");
     assertThat(state("expirer")).isEqualTo("waiting");
     jobs(0, "resume repair");

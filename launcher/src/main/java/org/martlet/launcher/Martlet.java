@@ -38,7 +38,7 @@ import org.martlet.cli.status.JobsCommand;
 import org.martlet.cli.status.LogCommand;
 import org.martlet.cli.status.LogLevelCommand;
 import org.martlet.cli.status.QuotaCommand;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.cli.status.TraceCommand;
 import org.martlet.cli.user.AccessCommand;
@@ -246,7 +246,7 @@ public final class Martlet implements Runnable {
             "Maintain",
             new JobsCommand(),
             new FsckCommand(Platform.system()),
-            new ReplicationCommand(),
+            new RepairCommand(),
             new SegmentsCommand(Platform.system()),
             new RejoinDeviceCommand(),
             new ConfirmClockCommand(),

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
       UsersListCommand.class,
       UsersShowCommand.class,
       UsersSetGroupsCommand.class,
-      UsersNewKeyCommand.class,
+      UsersResetPasswordCommand.class,
       UsersPasswordCommand.class,
       UsersSwitchCommand.Disable.class,
       UsersSwitchCommand.Enable.class,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.martlet.cli.change.ApplyCommand;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.MartletProcess.Finished;
@@ -72,7 +72,7 @@ public class Cluster<M extends Machine> implements AutoCloseable {
             Duration.ofMinutes(3),
             () -> {
               if (status.get() != null) {
-                here().attempt(new ReplicationCommand(), "pass");
+                here().attempt(new RepairCommand(), "pass");
                 Waiting.pause(Duration.ofSeconds(2));
               }
               status.set(here().attempt(new StatusCommand()));

@@ -30,7 +30,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.machine.Home;
 import org.martlet.e2e.MartletProcess;
@@ -126,7 +126,7 @@ class ClusterRemediesIT extends RemedyCase {
         "the first passes",
         all -> !all.isEmpty() && all.stream().allMatch(pass -> pass.hasNonNull("last_complete")));
     third.kill();
-    first.attempt(new ReplicationCommand(), "pass");
+    first.attempt(new RepairCommand(), "pass");
     site.awaitPasses(
         first,
         "a pass that misses the third machine",

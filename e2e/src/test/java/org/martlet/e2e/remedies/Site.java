@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.control.status.Problem;
@@ -69,7 +69,7 @@ final class Site extends Cluster<MountedMachine> {
   }
 
   void replication(String action) {
-    here.call(new ReplicationCommand(), action);
+    here.call(new RepairCommand(), action);
   }
 
   /// Waits until the status reports a problem.
@@ -111,7 +111,7 @@ final class Site extends Cluster<MountedMachine> {
             "waited in vain for " + what + ": " + (answers ? warnings : status.output()));
       }
       if (look % LOOKS_PER_PASS == 0 && startsPasses) {
-        here.attempt(new ReplicationCommand(), "pass");
+        here.attempt(new RepairCommand(), "pass");
       }
       Waiting.pause(BETWEEN_LOOKS.multipliedBy(Math.min(look, 4)));
     }

@@ -32,7 +32,7 @@ import org.martlet.cli.change.ShowCommand;
 import org.martlet.cli.device.RejoinDeviceCommand;
 import org.martlet.cli.disk.DiskCommands;
 import org.martlet.cli.ring.RingCommand;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.cli.status.StatusCommand;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
@@ -330,7 +330,7 @@ class ClusterChangesIT {
     only.awaitVotes();
     assertThat(only.run(new ApplyCommand(), "--yes")).endsWith(DONE);
     String cluster = only.home.clusterFile().toString();
-    assertThat(new CommandLine(new ReplicationCommand()).execute("PAUSE", "--cluster", cluster))
+    assertThat(new CommandLine(new RepairCommand()).execute("PAUSE", "--cluster", cluster))
         .isZero();
     only.run(new RemoveCommand(), only.address(), "--disk", "d4");
     only.store().change(ClusterChangesIT::step);

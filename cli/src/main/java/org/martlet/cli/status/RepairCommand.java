@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "A pause lasts until you resume it or restart the node. For the replication of buckets, see martlet mirror."
     },
     footer = {"", "Exit code: 0 all nodes did so; 1 some did not; 2 no node answers."})
-public final class ReplicationCommand extends DirectCommand {
+public final class RepairCommand extends DirectCommand {
   /// The actions of a node.
   enum Action {
     PAUSE,

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
       "Access keys keep working. If a key has the user's name as its id and the old password as its secret, the new password becomes its secret."
     },
     footer = {"", UserCommand.EXIT_CODES})
-final class UsersNewKeyCommand extends LoginCommand {
+final class UsersResetPasswordCommand extends LoginCommand {
   @Parameters(paramLabel = "[ACCOUNT:]USER", description = "The user.")
   private String user = "";
 
