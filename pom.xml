@@ -86,9 +86,14 @@
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
 
-    <!-- What mvn verify runs; the profiles below change these. See CONTRIBUTING.md. -->
-    <test.reports>short</test.reports>
-    <test.tags>none() | short</test.tags>
+    <!-- mvn verify runs the *Test classes without a tag, and one class with a real cluster. The profiles below change
+         these properties; where two of them set the same one, the later profile wins. See CONTRIBUTING.md. -->
+    <test.reports>quick</test.reports>
+    <test.tags>none()</test.tags>
+    <test.integration>SmokeIT</test.integration>
+    <gate.tags>none() | slow | short</gate.tags>
+    <!-- Tests cause failures on purpose, and the product logs them. That output goes into files beside the reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <test.seeds>-Dsim.few=true</test.seeds>
     <!-- Of jqwik's properties. The suite new-seeds gives others. -->
     <property.seed>1</property.seed>
@@ -103,8 +108,8 @@
     <test.jvm.seconds>1800</test.jvm.seconds>
     <!-- On a thread of its own, a test fails at its limit even while it blocks in a read. PropertyRuns reads test.seconds. -->
     <test.limits>-Dproperty.seed=${property.seed} -Dtest.seconds=${test.seconds} -Djunit.jupiter.execution.timeout.default=${test.seconds} -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread -Djqwik.reporting.onlyfailures=true</test.limits>
-    <!-- Format and imports come after a module is packaged, so that a mistake there keeps no test from running. -->
-    <checks.phase>verify</checks.phase>
+    <!-- The phase in which format and imports are checked. The profile gate sets one. -->
+    <checks.phase>none</checks.phase>
     <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
   </properties>
 
@@ -458,6 +463,11 @@
           </configuration>
         </plugin>
         <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <!-- 3.2.0 warns about each property of the build. -->
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
         </plugin>
@@ -468,7 +478,7 @@
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
             <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
-            <reportsDirectory>${project.build.directory}/test-reports/${test.reports}</reportsDirectory>
+            <reportsDirectory>${project.basedir}/target/test-reports/${test.reports}</reportsDirectory>
             <enableOutErrElements>false</enableOutErrElements>
             <includes>
               <include>**/*Test.java</include>
@@ -483,10 +493,10 @@
             <argLine>${test.jvm.flags} ${test.limits} ${test.seeds} ${test.parallel}</argLine>
             <groups>${test.tags}</groups>
             <forkedProcessTimeoutInSeconds>${test.jvm.seconds}</forkedProcessTimeoutInSeconds>
-            <reportsDirectory>${project.build.directory}/test-reports/${test.reports}</reportsDirectory>
+            <reportsDirectory>${project.basedir}/target/test-reports/${test.reports}</reportsDirectory>
             <enableOutErrElements>false</enableOutErrElements>
             <includes>
-              <include>**/*IT.java</include>
+              <include>**/${test.integration}.java</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -626,8 +636,8 @@
 
   <profiles>
     <profile>
-      <!-- mvn package -Dproduct -pl launcher -am: what users run, without tests and linters. Its classes have a folder
-           of their own, or mvn verify would take them for checked. The test-jars that modules depend on stay empty. -->
+      <!-- mvn package -Dproduct -pl launcher -am: what users run, without tests. It builds in a folder of its own,
+           because the test-jars that modules depend on stay empty. -->
       <id>product</id>
       <activation>
         <property>
@@ -698,13 +708,18 @@
       </dependencies>
     </profile>
     <profile>
-      <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!product</name>
-        </property>
-      </activation>
+      <!-- mvn verify -Pgate: adds the linters, and all tests that do not belong to a suite only. It builds in a folder of
+           its own, or Maven would take the classes of another build for checked. -->
+      <id>gate</id>
+      <properties>
+        <test.reports>short</test.reports>
+        <test.tags>${gate.tags}</test.tags>
+        <test.integration>*IT</test.integration>
+        <!-- After a module is packaged, so that a mistake in format or imports keeps no test from running. -->
+        <checks.phase>verify</checks.phase>
+      </properties>
       <build>
+        <directory>${project.basedir}/target/gate</directory>
         <pluginManagement>
           <plugins>
             <plugin>
@@ -789,6 +804,16 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn verify -Pe2e: only the end-to-end tests. Their module sets skipTests back. -->
+      <id>e2e</id>
+      <properties>
+        <skipTests>true</skipTests>
+        <test.reports>short</test.reports>
+        <test.tags>${gate.tags}</test.tags>
+        <test.integration>*IT</test.integration>
+      </properties>
+    </profile>
+    <profile>
       <!-- mvn verify -Dsuites='browser | identity': the tests with these tags, and simulations with all their seeds. -->
       <id>suites</id>
       <activation>
@@ -799,16 +824,11 @@
       <properties>
         <test.reports>suites</test.reports>
         <test.tags>${suites}</test.tags>
+        <test.integration>*IT</test.integration>
         <test.seeds/>
         <test.compiler/>
         <test.jvm.seconds>7200</test.jvm.seconds>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pe2e: only the end-to-end tests. Their module sets this property back. -->
-      <id>e2e</id>
-      <properties>
-        <skipTests>true</skipTests>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -824,6 +844,7 @@
         <test.seeds/>
         <test.compiler/>
         <test.jvm.seconds>0</test.jvm.seconds>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -836,6 +857,7 @@
       <properties>
         <test.tags/>
         <test.jvm.seconds>0</test.jvm.seconds>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
@@ -844,14 +866,16 @@
       <properties>
         <test.reports>chaos</test.reports>
         <test.tags>chaos</test.tags>
+        <test.integration>*IT</test.integration>
         <test.seeds>-Dchaos.seconds=600</test.seeds>
         <test.limits/>
         <test.jvm.seconds>0</test.jvm.seconds>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
     <profile>
-      <!-- For ./check, which spares most files Error Prone. Its classes have a folder of their own, or
-           mvn verify would take them for checked. -->
+      <!-- ./check gives -Pgate,check, and spares most files Error Prone. It builds in a folder of its own, or
+           the gate would take its classes for checked. -->
       <id>check</id>
       <properties>
         <checks.phase>test</checks.phase>

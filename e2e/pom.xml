@@ -116,6 +116,48 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <!-- Maven counts tests only by module. This module waits for all servers and commands, so it ends last. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>totals</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <fileset id="reports" dir="${project.basedir}/.." includes="*/target/test-reports/*/TEST-*.xml">
+                  <date when="after" datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX"/>
+                </fileset>
+                <macrodef name="count">
+                  <attribute name="elements"/>
+                  <attribute name="into"/>
+                  <sequential>
+                    <resourcecount property="@{into}">
+                      <tokens>
+                        <concat>
+                          <fileset refid="reports"/>
+                          <filterchain>
+                            <linecontainsregexp>
+                              <regexp pattern="^ *&lt;(@{elements})\b"/>
+                            </linecontainsregexp>
+                          </filterchain>
+                        </concat>
+                      </tokens>
+                    </resourcecount>
+                  </sequential>
+                </macrodef>
+                <count elements="testcase" into="totals.run"/>
+                <count elements="failure|error" into="totals.failed"/>
+                <count elements="skipped" into="totals.skipped"/>
+                <echo level="info" message="Totals of all modules: ${totals.run} tests, ${totals.failed} failed, ${totals.skipped} skipped"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -159,8 +159,6 @@
       <plugin>
         <!-- For Version. Without git, -Dmartlet.commit=HASH names the commit. -->
         <artifactId>maven-antrun-plugin</artifactId>
-        <!-- 3.2.0 warns about each property of the build. -->
-        <version>3.1.0</version>
         <executions>
           <execution>
             <phase>initialize</phase>

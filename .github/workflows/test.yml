@@ -53,7 +53,7 @@ jobs:
       - name: Download
         if: inputs.downloads && steps.cache.outputs.cache-hit != 'true'
         # Maven fetches its test runners only when it runs a test.
-        run: mvn -B --no-transfer-progress verify -Dtest=TrustedProxiesTest -Dit.test=TableFormatIT
+        run: mvn -B --no-transfer-progress verify -Pgate -Dtest=TrustedProxiesTest -Dit.test=TableFormatIT
       - name: Test
         if: ${{ !inputs.downloads }}
         # Shorter than the job, so that the reports are uploaded.

@@ -15,6 +15,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class StartArchive implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
+    if (context.getRequiredTestClass() == SmokeIT.class) {
+      // Its one process does not use the cache, and `mvn verify` starts no other.
+      return;
+    }
     context
         .getRoot()
         .getStore(ExtensionContext.Namespace.create(StartArchive.class))

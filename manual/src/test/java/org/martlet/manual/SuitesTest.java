@@ -13,15 +13,18 @@ import org.junit.jupiter.api.Test;
 class SuitesTest {
   private final List<TestSource> sources = TestSource.all();
   private final String suites = read(".ci/suites");
+  private final String pom = read("pom.xml");
 
   SuitesTest() throws IOException {}
 
   @Test
   void everyTagIsRunAndEverySuiteHasTests() {
     List<String> withoutCommand = find("(?m)^\\[suite \"(.*)\"](?![^\\[]*command =)", suites);
+    List<String> ofTheGate = List.of(find("<gate.tags>(.*)<", pom).getFirst().split(" \\| "));
+    assertThat(ofTheGate).contains("none()");
     for (TestSource source : sources) {
       List<String> run = new ArrayList<>(withoutCommand);
-      run.add("short");
+      run.addAll(ofTheGate);
       if (source.module().equals("e2e")) {
         // Their runs leave the other modules out.
         run.addAll(List.of("gate", "chaos"));
@@ -29,6 +32,22 @@ class SuitesTest {
       assertThat(source.tags()).as("the tags of %s", source).isSubsetOf(run);
     }
     assertThat(sources).flatMap(TestSource::tags).containsAll(withoutCommand);
+  }
+
+  @Test
+  void aPlainBuildRunsAnEndToEndTest() {
+    String name = find("<test.integration>(.*)<", pom).getFirst();
+    assertThat(sources)
+        .filteredOn(source -> source.module().equals("e2e") && source.name().equals(name))
+        .singleElement()
+        .matches(source -> source.hasTests() && source.tags().isEmpty(), "has tests, and no tag");
+  }
+
+  @Test
+  void aPlainBuildRunsNoSimulation() {
+    assertThat(sources)
+        .filteredOn(source -> source.name().endsWith("SimTest"))
+        .allMatch(source -> !source.tags().isEmpty(), "has a tag, such as slow");
   }
 
   @Test

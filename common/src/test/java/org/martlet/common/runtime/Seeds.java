@@ -4,14 +4,14 @@ import java.util.Properties;
 import java.util.stream.LongStream;
 
 /// The seeds that a simulation tries. With the tags `short` and `simulations`, its class runs with
-/// a few in `mvn verify`, and with all in that suite.
+/// a few in the gate, and with all in that suite.
 ///
 /// `-Dsim.seed=N` replays one, `-Dsim.seeds=N` sets their number, and `-Dsim.further=N` adds a
 /// whole run that begins at N.
 public final class Seeds {
   private Seeds() {}
 
-  /// @param few for `mvn verify`; enough for every case that the simulation expects to meet
+  /// @param few for the gate; enough for every case that the simulation expects to meet
   public static int count(int few, int all) {
     return Boolean.getBoolean("sim.few") ? few : all;
   }

@@ -50,7 +50,7 @@ class CheckIT {
     assertThat(commands)
         .singleElement()
         .asString()
-        .contains(" -pl launcher,manual,proxy-server ", "excluded=.*/[^/N]")
+        .contains(" -Pgate,check -pl launcher,manual,proxy-server ", "excluded=.*/[^/N]")
         .contains("proxyserver/**/*Test", "proxyserver/**/*IT", "launcher/**/*Test")
         .doesNotContain("common/", "launcher/**/*IT", "e2e/**/*IT");
 

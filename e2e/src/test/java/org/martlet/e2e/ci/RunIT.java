@@ -17,6 +17,7 @@ import org.martlet.e2e.MartletProcess.Finished;
 @Tag("scripts")
 class RunIT {
   private static final String COMMIT = "git -c user.name=t -c user.email=t commit -qam change";
+  private static final String GATE = "maven verify -Pgate\n";
   private static final String ALL = "XDG_CACHE_HOME=$PWD/cache .ci/run --all";
 
   private Sandbox checkout;
@@ -61,11 +62,20 @@ class RunIT {
   }
 
   @Test
-  void theGateRunsTheReadmesCommandAndNamesAllSuitesAsLeftOut() {
+  void theGateRunsTheReadmesCommandWithItsProfileAndNamesAllSuitesAsLeftOut() {
     assertThat(passing(".ci/run"))
-        .contains(" rclone\n", "maven verify\n", "shellcheck ", "-Dsuites=gate ", "--short")
+        .contains(" rclone\n", GATE, "shellcheck ", "-Dsuites=gate ", "--short")
         .containsSubsequence("left out", "all pages", "real providers", "other stories")
         .doesNotContain("chromium", "slapd", "seed=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "@Tag(\"slow\")", "@Tag(\"short\")", "@Tag(\"gate\")"})
+  void theGateFailsIfOneOfItsClassesDidNotRun(String tag) throws IOException {
+    checkout.write("common/src/test/java/LostTest.java", tag + "\n");
+    Finished finished = checkout.run(".ci/run");
+    assertThat(finished.output()).contains("FAILED  common LostTest: did not run");
+    assertThat(finished.exitCode()).isOne();
   }
 
   @Test
@@ -73,13 +83,13 @@ class RunIT {
     assertThat(passing(".ci/run identity"))
         .contains(" slapd\n", "-Dsuites=identity\n")
         .containsSubsequence("left out", "the gate", "all pages")
-        .doesNotContain("chromium", "rclone", "maven verify\n", "real providers");
+        .doesNotContain("chromium", "rclone", GATE, "real providers");
   }
 
   @Test
   void allLeavesNothingOutAndPrintsItsSeed() {
     assertThat(passing("env -u MARTLET_TEST_SEED " + ALL))
-        .containsSubsequence("maven verify\n", "-Dsuites=browser\n", "-Dsuites=identity\n")
+        .containsSubsequence(GATE, "-Dsuites=browser\n", "-Dsuites=identity\n")
         .containsPattern("(?s)the new seed is (\\d+);.*-Dsim.further=\\1 .*-Dchaos.seed=\\1 ")
         .endsWith("4 of 4 have passed\n");
     assertThat(passing("MARTLET_TEST_SEED=7 .ci/run new-seeds")).contains("-Dproperty.seed=7 ");
@@ -98,7 +108,7 @@ class RunIT {
     assertThat(first.output()).containsPattern("FAILED +gate ").endsWith("3 of 4 have passed\n");
     assertThat(first.exitCode()).isOne();
 
-    assertThat(passing(ALL)).contains("maven verify\n").doesNotContain("-Dsuites=browser");
+    assertThat(passing(ALL)).contains(GATE).doesNotContain("-Dsuites=browser");
     assertThat(passing(ALL)).doesNotContain("maven ").endsWith("4 of 4 have passed\n");
     assertThat(passing("cat cache/martlet-results/*/gate.failed.*")).contains("exit code 1");
   }
@@ -113,7 +123,7 @@ class RunIT {
 
     assertThat(passing(ALL))
         .contains("-Dsuites=identity\n", "the new seed is")
-        .doesNotContain("maven verify\n", "-Dsuites=browser");
+        .doesNotContain(GATE, "-Dsuites=browser");
   }
 
   @Test
@@ -124,7 +134,7 @@ class RunIT {
     assertThat(refused.output()).contains("not committed").doesNotContain("have passed");
     assertThat(refused.exitCode()).isEqualTo(2);
 
-    assertThat(passing(COMMIT + " && " + ALL)).contains("maven verify\n", "-Dsuites=browser\n");
+    assertThat(passing(COMMIT + " && " + ALL)).contains(GATE, "-Dsuites=browser\n");
   }
 
   @ParameterizedTest

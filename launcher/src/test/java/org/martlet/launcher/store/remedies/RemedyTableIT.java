@@ -23,7 +23,7 @@ import org.martlet.launcher.store.world.World;
 class RemedyTableIT {
   private static final String CHOSEN = System.getProperty("remedies.cells");
 
-  /// The cells of `mvn verify` have each kind of file, each topology and each remedy.
+  /// The cells of the gate have each kind of file, each topology and each remedy.
   private static final List<String> FEW =
       List.of(
           "one-disk/orderly/(entry-body/flipped|blob/(flipped|away)|summaries/flipped)/all",
