@@ -214,9 +214,12 @@ class Bzip2InputStreamTest {
 
   /// A damaged block is told by its checksum, and leads to no other exception and no endless loop.
   @Test
-  void damageIsNoticed() {
+  void damageIsNoticed() throws IOException {
     Random random = new Random(20_261_218);
     byte[] whole = Base64.getDecoder().decode(MIXED);
+    // With the smallest block size in the header, each round allocates 0.5 MB instead of 4.5 MB.
+    whole[3] = '1';
+    assertThat(unpack(whole)).isEqualTo(unpack(MIXED));
     for (int round = 0; round < 3000; round++) {
       byte[] damaged = whole.clone();
       for (int i = random.nextInt(3); i >= 0; i--) {
