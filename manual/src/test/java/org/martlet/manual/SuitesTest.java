@@ -50,6 +50,14 @@ class SuitesTest {
         .allMatch(source -> !source.tags().isEmpty(), "has a tag, such as slow");
   }
 
+  /// Methods inherit the tags of their class, so the gate would also run those of a suite.
+  @Test
+  void aSlowClassHasNoOtherTag() {
+    assertThat(sources)
+        .filteredOn(source -> source.text().contains("\n@Tag(\"slow\")"))
+        .allMatch(source -> source.tags().stream().allMatch("slow"::equals), "has no other tag");
+  }
+
   @Test
   void mavenFindsEveryClassWithTests() {
     assertThat(sources.stream().filter(source -> source.hasTests() && !runs(source)))
