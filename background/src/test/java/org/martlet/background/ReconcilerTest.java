@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.backend.Backends;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -49,6 +50,7 @@ import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.object.PolicyCopier;
 import org.martlet.storageservice.scope.ScopeKeys;
 
+@Tag("slow")
 class ReconcilerTest {
   private static final List<Integer> PRIMARIES = List.of(0, 1, 2);
   private static final ObjectPath OBJECT = ObjectPath.object("AUTH_a", "c", "o");

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.runtime.Seeds;
 
 /// Whatever a source sends, the caller gets a result or a [SourceFault].
+@Tag("slow")
 class DamagedResponsesSimTest {
   private static final List<String> ODD =
       List.of(

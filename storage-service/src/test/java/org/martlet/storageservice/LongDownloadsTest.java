@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.martlet.storageservice.seal.Encryption;
 
 /// Downloads of an object of the most parts, whose manifest goes while they run.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LongDownloadsTest {
   private static final int PARTS = 10_000;
   private static final ObjectPath FILM = photo("film");

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ import org.martlet.storageservice.seal.Encryption;
 /// - no part of a finished object is ever removed;
 /// - no part stays when no upload is open and no object is there.
 @Timeout(120)
+@Tag("slow")
 class UploadsSimTest {
   private static final List<String> KEYS = List.of("a", "b");
   private static final int STEPS = 1000;

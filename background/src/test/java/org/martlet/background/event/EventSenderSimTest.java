@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.ServiceStatus;
@@ -28,6 +29,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.runtime.ManualClock;
 
 /// Three replicas and a handoff, each with a sender, while devices and the receiver come and go.
+@Tag("slow")
 class EventSenderSimTest {
   private static final int DEVICES = 5;
   private static final int HANDOFF = 3;

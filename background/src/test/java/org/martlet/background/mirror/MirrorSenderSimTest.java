@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.FakeCluster;
 import org.martlet.background.backend.Workers;
@@ -39,6 +40,7 @@ import org.martlet.storageservice.mirror.Sent;
 import org.martlet.storageservice.mirror.Subject;
 
 /// Three primaries and a handoff, each with a sender, while devices and destinations come and go.
+@Tag("slow")
 class MirrorSenderSimTest implements Outlet {
   private static final QueueId ONE = new QueueId(1);
   private static final QueueId OTHER = new QueueId(2);

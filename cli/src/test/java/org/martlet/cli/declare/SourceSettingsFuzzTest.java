@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.minio.BucketDocuments;
 import org.martlet.cli.minio.BucketExport;
@@ -105,6 +106,7 @@ class SourceSettingsFuzzTest {
   }
 
   @Test
+  @Tag("slow")
   void damagedDocumentsOfS3() {
     List<RemoteKind> kinds = List.of(RemoteKind.S3, RemoteKind.MINIO, RemoteKind.MARTLET);
     kinds.forEach(kind -> read(kind, S3));

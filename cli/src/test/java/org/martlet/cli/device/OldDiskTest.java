@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.device.Database;
@@ -61,6 +62,7 @@ import org.martlet.control.witness.Witnesses;
 
 /// The disk of `b` has gone back in time, and only `c` knows that. However the two start, they
 /// never vote together.
+@Tag("slow")
 class OldDiskTest implements HttpClient {
   private static final Ring RING =
       Ring.of(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.martlet.control.operator.UserMistake;
 import org.martlet.storageservice.policy.IdentityPolicy;
 
 /// The files are what `mc` wrote for MinIO RELEASE.2025-01-20.
+@Tag("slow")
 class MinioExportTest {
   private static final IdentityPolicy READING =
       IdentityPolicy.read(

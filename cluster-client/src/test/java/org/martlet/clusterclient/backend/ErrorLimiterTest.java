@@ -11,11 +11,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.ring.RingDevice;
 import org.slf4j.LoggerFactory;
 
+@Tag("slow")
 class ErrorLimiterTest {
   private static final RingDevice DEVICE =
       RingDevice.of(new DeviceId(1), 1, 1, "10.0.0.1", 6200, "sdb", 1);

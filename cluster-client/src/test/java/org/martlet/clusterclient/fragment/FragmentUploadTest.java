@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.martlet.common.http.Chunk;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.protocol.ErasureTimes;
 
+@Tag("slow")
 class FragmentUploadTest {
   private static final Scheme SCHEME = new Scheme(4, 2);
   private static final byte[] BYTES = FragmentsSimTest.content(12 * SCHEME.stripeSize() + 5);

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
 import org.martlet.common.protocol.CodedBody;
 
+@Tag("slow")
 class FragmentsBodyTest {
   private static final Scheme SCHEME = new Scheme(4, 2);
   private static final byte[] BYTES = FragmentsSimTest.content(6 * SCHEME.stripeSize() + 5);

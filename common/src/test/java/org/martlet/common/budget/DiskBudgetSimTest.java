@@ -10,11 +10,13 @@ import static org.martlet.common.budget.SimulatedDisk.SECOND;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class DiskBudgetSimTest {
   private static final long FOREVER = Long.MAX_VALUE;
   private static final DiskBudget.Shares NO_BUDGET = new DiskBudget.Shares(1, () -> 1);

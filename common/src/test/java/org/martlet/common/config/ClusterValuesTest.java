@@ -7,6 +7,7 @@ import java.util.Map;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.CharRange;
 import net.jqwik.api.constraints.IntRange;
 
@@ -84,6 +85,7 @@ class ClusterValuesTest {
   }
 
   @Property(tries = 2000)
+  @Tag("slow")
   void damageIsRefusedWithoutTheValuesOrHarmless(
       @ForAll @IntRange(max = 200) int at, @ForAll @CharRange(from = ' ', to = '~') char other) {
     StringBuilder text = new StringBuilder(values("t.key", SECRET, "t.a", "[1, {b = 2}]").text());

@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class ReedSolomonTest {
     "10+4, dcff4cc999def754617e4dfe9dcaa429",
     "20+12, 6572ec5d69f4698cb1f527fc9377ba70",
   })
+  @Tag("slow")
   void parityEqualsThatOfIsalWithBothKernels(String text, String md5) throws Exception {
     Scheme scheme = Scheme.parse(text);
     for (Kernel kernel : List.of(new ScalarKernel(), KernelTrial.vectorKernel().orElseThrow())) {

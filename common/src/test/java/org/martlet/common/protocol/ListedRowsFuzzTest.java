@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.json.Json;
 import tools.jackson.core.JacksonException;
@@ -57,6 +58,7 @@ class ListedRowsFuzzTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedListingIsRefusedOrReadAsTheMapperReadsIt() {
     int accepted = 0;
     for (int i = 0; i < 5000; i++) {

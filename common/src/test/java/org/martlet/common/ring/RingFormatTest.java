@@ -22,6 +22,7 @@ import java.util.zip.Inflater;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.model.DeviceId;
@@ -120,6 +121,7 @@ class RingFormatTest {
   }
 
   @Test
+  @Tag("slow")
   void everySingleFlipAndCutIsRefusedOrGivesTheSameRing() throws IOException {
     Path file = directory.resolve("object.ring.gz");
     Ring ring = RingsForTests.random(5, 5, 2.5, 4);

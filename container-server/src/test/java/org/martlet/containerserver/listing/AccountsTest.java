@@ -22,6 +22,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ContainerStat;
@@ -117,6 +118,7 @@ class AccountsTest {
   }
 
   @Property(tries = 150)
+  @Tag("slow")
   void totalsAreThoseOfTheLiveContainersInAnyOrderOfReports(
       @ForAll("reports") List<ContainerStat> reports, @ForAll("splits") int split)
       throws Exception {

@@ -20,6 +20,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectHash;
@@ -42,6 +43,7 @@ import org.martlet.containerserver.listing.row.Totals;
 
 /// Replicas that were told different things, in different order, say the same after they told each
 /// other: nothing that digests are over is a replica's own.
+@Tag("slow")
 class ConvergenceTest {
   private static final int REPLICAS = 3;
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.kv.KeyRange;
 import org.martlet.common.kv.KeyValueCursor;
@@ -28,6 +29,8 @@ import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.RowType;
 
 /// Deletions that are forgotten while one replica is silent, and what it brings when it is back.
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class DeletionMarksTest {
   private static final ListingKind KIND = ListingKind.CONTAINER;
   private static final ListingId ID = Listings.container("c");

@@ -13,6 +13,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectPath;
@@ -28,6 +29,8 @@ import org.martlet.containerserver.listing.row.RowType;
 import org.martlet.containerserver.listing.row.Totals;
 
 /// Rows and listing state are joins, and are read back as they were written.
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class JoinTest {
   @Property(tries = 300)
   void objectRowsMergeInAnyOrder(

@@ -19,6 +19,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.ListingRow;
@@ -26,6 +27,8 @@ import org.martlet.containerserver.listing.row.ListingId;
 import org.martlet.containerserver.listing.row.MetadataUpdate;
 
 /// Queries answer what a naive reading of all names answers.
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class ListingQueryTest {
   private static final ListingId ID = container("c");
 

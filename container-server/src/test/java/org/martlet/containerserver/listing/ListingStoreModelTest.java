@@ -20,6 +20,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.PowerSwitch;
@@ -35,6 +36,7 @@ import org.martlet.containerserver.listing.row.Totals;
 
 /// The store against a map of rows: rows, totals and digests stay equal to what the rows give,
 /// through reopening and power loss.
+@Tag("slow")
 class ListingStoreModelTest {
   private static final List<ListingId> CONTAINERS =
       List.of(Listings.container("a"), Listings.container("b"));

@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import org.martlet.containerserver.listing.row.MetadataLimits;
 import org.martlet.containerserver.listing.row.Totals;
 
 /// Rows are read before the committer gets them, and no listing waits for the reads of another.
+@Tag("slow")
 class LookupsTest {
   private static final ListingId HUGE = container("huge");
   private static final ListingId OTHER = container("other");

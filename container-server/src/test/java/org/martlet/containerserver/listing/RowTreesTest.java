@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.model.Digest;
@@ -31,6 +32,8 @@ import org.martlet.containerserver.listing.row.ListingKind;
 import org.martlet.containerserver.listing.row.MetadataLimits;
 
 /// Digests of blocks beside the rows that they are of.
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class RowTreesTest {
   private static final ListingKind KIND = ListingKind.CONTAINER;
   private static final ListingId ID = Listings.container("c");

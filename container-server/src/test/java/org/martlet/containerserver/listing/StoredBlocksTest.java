@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,8 @@ import org.martlet.containerserver.listing.row.RowPosition;
 import org.martlet.containerserver.listing.row.RowType;
 
 /// The stored digests of blocks, beside the rows that they are of.
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class StoredBlocksTest {
   private static final ListingId ID = Listings.container("c");
   private static final ListingId OTHER = Listings.container("d");

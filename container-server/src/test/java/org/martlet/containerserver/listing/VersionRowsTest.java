@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.martlet.containerserver.listing.row.Totals;
 import org.martlet.containerserver.listing.row.VersionRow;
 
 /// Rows of versions against a plain model: what is listed, in which order, and what is counted.
+@Tag("slow")
 class VersionRowsTest {
   private static final ListingId CONTAINER = Listings.container("a");
   private static final List<String> NAMES = List.of("a", "a\u0001", "a/", "a/b", "a/c", "b", "é");

@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class LayoutFormatTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
+  @Tag("slow")
   void damageIsRefusedWithAMessageOrHarmless(int version) throws IOException {
     List<String> values = List.of("", "-1", "null", "[]", "{}", "\"\"", "1e999", "9".repeat(30));
     List<String> lines = golden(version).lines().toList();

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
@@ -247,6 +248,7 @@ class StampsTest {
   }
 
   @Test
+  @Tag("slow")
   void noPowerCutCostsADiskItsVote() throws IOException {
     for (int round = 0; round < 200; round++) {
       Server a = alone("a", empty());

@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.martlet.storageservice.MemorySmallObjects;
 import org.martlet.storageservice.container.BucketImport;
 import org.martlet.storageservice.container.Failure;
 
+@Tag("slow")
 class ImportJobsTest {
   private static final Instant OLD = Instant.parse("2020-01-02T03:04:05Z");
   private final MemorySmallObjects objects = new MemorySmallObjects();

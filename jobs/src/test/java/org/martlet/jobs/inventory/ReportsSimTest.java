@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.job.JobStatus;
@@ -28,6 +29,7 @@ import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.rights.ReportCaller;
 import org.martlet.storageservice.seal.Encryption;
 
+@Tag("slow")
 class ReportsSimTest {
   private static final String DAILY =
       "id=all&on=true&bucket=reports&prefix=lists&weekly=false&versions=false"

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +44,7 @@ import org.martlet.storageservice.mirror.MirrorRefusals.Refusals;
 import org.martlet.storageservice.mirror.Mirrors.Listed;
 import org.martlet.storageservice.mirror.Surplus;
 
+@Tag("slow")
 class MirrorJobsTest {
   private volatile Instant now = Instant.parse("2027-01-10T00:00:00Z");
   private final MemorySides sides = new MemorySides();

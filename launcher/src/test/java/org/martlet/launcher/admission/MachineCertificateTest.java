@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.tls.ServerIdentity;
@@ -20,6 +21,7 @@ import org.martlet.control.admission.Authority;
 import org.martlet.control.admission.MachineCertificate;
 import org.martlet.control.machine.Home;
 
+@Tag("slow")
 class MachineCertificateTest {
   @TempDir Path work;
 

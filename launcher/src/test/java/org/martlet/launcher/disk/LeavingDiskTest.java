@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.cli.disk.HomeBays;
@@ -18,6 +19,7 @@ import org.martlet.control.machine.Network;
 import org.martlet.launcher.serve.Setup;
 
 /// The home was on `d1`, and has moved to `d2`.
+@Tag("slow")
 class LeavingDiskTest {
   @TempDir Path root;
   private Home former;

@@ -6,6 +6,7 @@ import static org.martlet.proxyserver.swift.ObjectFixture.text;
 
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,6 +244,7 @@ class DynamicObjectTest {
 
   @Test
   @Timeout(120)
+  @Tag("slow")
   void lengthAndEtagAreKnownForMoreSegmentsThanAPageHas() throws Exception {
     StringBuilder hashes = new StringBuilder();
     for (int i = 0; i < 1003; i++) {

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.FragmentName;
@@ -16,6 +17,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.run.FragmentStatus;
 
+@Tag("slow")
 class FragmentRepairTest {
   private static final int INTERVAL = (int) SimCluster.INTERVAL.toSeconds();
   private static final int LONG = 2 * Scheme.UNIT + 17;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.peer.ReplicaFault;
@@ -14,6 +15,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.replicator.fragment.SimRecords.Entry;
 
 /// The sweepers of seven machines, and one object whose record begins on the first three.
+@Tag("slow")
 class MovingRecordsSimTest {
   private static final int LONG = 200;
 

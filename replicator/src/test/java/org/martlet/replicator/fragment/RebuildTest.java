@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.FragmentFrame;
@@ -21,6 +22,7 @@ import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.ring.RingDevice;
 
 /// What it costs to fill the empty disk of node 0.
+@Tag("slow")
 class RebuildTest {
   private final List<SimBody> bodies = new ArrayList<>();
   private final Multiset<String> requests = HashMultiset.create();

@@ -14,6 +14,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
@@ -58,6 +59,7 @@ class LeafComparisonTest {
   }
 
   @Property(tries = 500)
+  @Tag("slow")
   void aSecondRoundSettlesEvenTiesOfClocks(
       @ForAll("any") Map<RecordName, ModelState> a, @ForAll("any") Map<RecordName, ModelState> b) {
     ModelReplica ours = ModelReplica.of(a);

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingHolder;
 
 /// All servers of a large ring check the same change.
+@Tag("slow")
 class SharedReportsTest implements HandoverReports {
   private static final Report DONE = new Report(2, Set.of("d1"), Set.of(), Set.of());
   private static final Report MOVING = new Report(2, Set.of(), Set.of("d1"), Set.of(), false);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,7 @@ import org.martlet.common.fragment.LastScan;
 import org.martlet.common.protocol.ErasureTimes;
 
 /// What the sweeper asks when there is little to find, and what it leaves when there is much.
+@Tag("slow")
 class SweepCostTest extends SweepCase {
   private long scanEnded;
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.martlet.common.ring.Departure;
 import org.martlet.common.ring.Ring;
 import org.martlet.replicator.sweep.HandoverReports.Report;
 
+@Tag("slow")
 class SweeperTest extends SweepCase {
   @Test
   void aDeletedBodyGoesEverywhereAfterTheGrace() {

@@ -13,6 +13,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.json.Golden;
 import org.martlet.common.model.DeviceId;
@@ -22,6 +23,7 @@ class BuilderFormatTest {
   private final Clusters.HandClock clock = new Clusters.HandClock();
 
   @Property(tries = 50)
+  @net.jqwik.api.Tag("slow")
   void whatIsWrittenIsRead(@ForAll long seed) throws RingBuilderException, IOException {
     RingBuilder builder = Clusters.random(seed, 6, 2.5, 9, 0.25);
     RingBuilder unassigned = read(write(builder));
@@ -37,6 +39,7 @@ class BuilderFormatTest {
   }
 
   @Test
+  @Tag("slow")
   void damageIsFoundAndNamed() throws RingBuilderException, IOException {
     RingBuilder builder = Clusters.flat(6, 3, 4);
     builder.rebalance(1, clock);

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 import org.martlet.common.model.DeviceId;
@@ -17,6 +18,7 @@ import org.martlet.common.model.PartitionId;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 
+@Tag("slow")
 class RingBuilderPropertiesTest {
   private static final int POWER = 7;
   private static final int PARTS = 1 << POWER;

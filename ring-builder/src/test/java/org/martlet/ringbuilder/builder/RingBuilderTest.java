@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.PartitionId;
@@ -215,6 +216,7 @@ class RingBuilderTest {
   }
 
   @Test
+  @Tag("slow")
   void aHundredDevicesAndAQuarterMillionPartitionsTakeSeconds() throws RingBuilderException {
     RingBuilder builder = RingBuilder.create(18, 3, 1);
     for (int i = 0; i < 100; i++) {

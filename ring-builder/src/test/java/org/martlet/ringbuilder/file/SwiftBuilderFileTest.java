@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class SwiftBuilderFileTest {
   }
 
   @Test
+  @Tag("slow")
   void everyFlipAndCutIsRefusedOrGivesABuilder() throws IOException {
     int refused = 0;
     for (int at = 0; at < golden.length; at++) {

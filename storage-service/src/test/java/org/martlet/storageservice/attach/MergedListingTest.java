@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.model.ObjectPath;
@@ -62,6 +63,7 @@ class MergedListingTest {
   }
 
   @Property(tries = 400)
+  @Tag("slow")
   void pagesAddUpToTheModelWhileCopiesArrive(@ForAll long seed) throws Exception {
     Random random = new Random(seed);
     ModelSides sides = new ModelSides();

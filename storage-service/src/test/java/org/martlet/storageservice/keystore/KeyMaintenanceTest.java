@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.storageservice.scope.ScopeKey;
 
+@Tag("slow")
 class KeyMaintenanceTest extends KeyCase {
   private Proxy a;
   private Proxy b;

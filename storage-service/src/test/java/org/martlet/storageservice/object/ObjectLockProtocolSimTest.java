@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.martlet.storageservice.container.Failure;
 ///
 /// A failure names its seed; `-Dsim.seed=N` replays it, `-Dsim.seeds=N` runs more of them.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ObjectLockProtocolSimTest {
   private static final int REMOVERS = 3;
   private static final int TIMES = 6;

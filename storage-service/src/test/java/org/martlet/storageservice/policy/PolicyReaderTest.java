@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,7 @@ class PolicyReaderTest {
   /// Whatever is put into a policy, it is read or refused, quickly; what was read can be asked, and
   /// reads the same once it was stored.
   @Test
+  @Tag("slow")
   void nothingButAnAnswerComesOfBrokenPolicies() {
     Random random = new Random(42);
     String[] pieces = {

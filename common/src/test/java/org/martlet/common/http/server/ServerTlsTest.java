@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,6 +22,7 @@ import org.martlet.common.tls.TlsFiles;
 import org.martlet.common.tls.TlsProblem;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class ServerTlsTest {
   @TempDir private Path directory;
   private TlsFiles files;

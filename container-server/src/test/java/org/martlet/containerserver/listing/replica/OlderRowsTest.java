@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import org.martlet.containerserver.listing.row.MetadataUpdate;
 import org.martlet.containerserver.listing.row.VersionKey;
 
 /// Old versions and delete markers by age, against a model that remembers when each was replaced.
+@Tag("slow")
 class OlderRowsTest {
   private static final ListingId ID = Listings.container("c");
   private static final Duration TIME = Duration.ofSeconds(30);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class CompactionPolicyTest {
   /// A device for 200 volumes of 100 objects, whose objects are overwritten at random.
   @ParameterizedTest
   @CsvSource({"0.5, 0.77, 2.0", "0.7, 0.87, 3.3", "0.8, 0.91, 5.0", "0.9, 0.97, 10.0"})
+  @Tag("slow")
   void garbageLeavesRoomOnADeviceThatIsOverwrittenForEver(
       double live, double fullest, double writes) {
     int capacity = 20_000;

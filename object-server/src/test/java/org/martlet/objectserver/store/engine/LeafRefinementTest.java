@@ -15,6 +15,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,7 @@ class LeafRefinementTest {
 
   /// Begun, two pieces of work, the exchange, the flush: few calls, so that each of them is met.
   @Property(tries = 80)
+  @Tag("slow")
   void aPowerLossAtAnyCallLeavesTheOldDigestsOrTheNew(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 8) int call) throws IOException {
     Machine before = Machine.fresh();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ class MessageCipherTest {
   }
 
   @Test
+  @Tag("slow")
   void aResponseOfMinioOpensOnlyWithItsPassword() throws Exception {
     byte[] message =
         Base64.getMimeDecoder()

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,6 +27,7 @@ import org.martlet.proxyserver.s3.error.S3Exception;
 /// Changes what clients signed, byte by byte and at random: nothing that was changed is accepted,
 /// and nothing makes another fault than the client's.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SignaturesSimTest {
   /// So far apart are the bytes that are changed in one request; in the next one, others are.
   private static final int STEP = 13;

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Against what bzip2 1.0.8 made.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class Bzip2InputStreamTest {
   static final String HELLO = "QlpoOTFBWSZTWQIIw7wAAAIRAEAEAkSgACEppgMAVgnChhdyRThQkAIIw7w=";
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
@@ -58,6 +59,7 @@ class PatientAnswerTest {
   }
 
   @Test
+  @Tag("slow")
   void whileItTakesLongThereAreSpaces() {
     assertThat(slowly(BulkForm.JSON))
         .matches("(?s) +\r\n\r\n.*")

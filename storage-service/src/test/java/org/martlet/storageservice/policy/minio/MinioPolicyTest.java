@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,7 @@ class MinioPolicyTest {
 
   /// Each statement is a policy of its own, or all are one: the user's rights are the same.
   @Test
+  @Tag("slow")
   void aTranslationAllowsNothingThatMinioDeniesAndKeepsTheCommonRights() {
     int allowed = 0;
     for (long seed : Seeds.from(1, 400, 400)) {
@@ -254,6 +256,7 @@ class MinioPolicyTest {
   }
 
   @Test
+  @Tag("slow")
   void aDocumentWithAnyValueInAnyPlaceIsReadOrRefusedInWords() {
     List<JsonNode> values =
         JsonMapper.shared()
