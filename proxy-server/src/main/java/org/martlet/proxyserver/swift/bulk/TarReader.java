@@ -4,17 +4,35 @@ import com.google.common.io.CountingInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.apache.commons.compress.archivers.tar.TarUtils;
+import org.apache.commons.compress.archivers.zip.ZipEncoding;
+import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
+import org.apache.commons.compress.utils.ArchiveUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Reads an archive as a stream: an entry, its content, then the next entry.
+///
+/// Commons Compress decodes each header. Its `TarArchiveInputStream` (1.28) does not fit: it
+/// replaces the bytes of a pax name that are not UTF-8, so that two files can become one object. It
+/// fails on sparse files from 2 GiB on, and reads extended headers of any size and number.
 ///
 /// - Shape: ustar, the extended headers of POSIX.1-2001 (pax), GNU's long names.
 /// - Bounds: extended headers, and the number of skipped bytes beyond those that the client has
 ///   sent: a small upload cannot keep a thread busy by unpacking gigabytes of zeros.
 /// - Threads: one at a time.
 final class TarReader {
+  private static final int BLOCK = TarConstants.DEFAULT_RCDSIZE;
+  private static final ZipEncoding LATIN_1 =
+      ZipEncodingHelper.getZipEncoding(StandardCharsets.ISO_8859_1);
+
+  /// The offset of a sparse file's full size in GNU's header.
+  private static final int FULL_SIZE = 483;
+
   /// The most bytes in a long name, and in all extended headers of an entry.
   static final int MAX_EXTENDED = 64 << 10;
 
@@ -62,22 +80,25 @@ final class TarReader {
     Map<String, String> fields = new HashMap<>(global);
     while (true) {
       skip(left + padding);
-      TarHeader header = header();
+      TarArchiveEntry header = header();
       if (header == null) {
         return null;
       }
-      switch (header.type()) {
-        case 'x' -> {
+      switch (header.getLinkFlag()) {
+        case TarConstants.LF_PAX_EXTENDED_HEADER_LC -> {
           PaxFields.read(extended(), fields);
           bound(fields, MAX_FIELDS);
         }
-        case 'g' -> {
+        case TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER -> {
           PaxFields.read(extended(), global);
           bound(global, MAX_GLOBAL_FIELDS);
           fields.putAll(global);
         }
-        case 'L' -> fields.put(PaxFields.PATH, cut(extended()));
-        case 'K' -> extended();
+        case TarConstants.LF_GNUTYPE_LONGNAME -> {
+          byte[] name = extended();
+          fields.put(PaxFields.PATH, TarUtils.parseName(name, 0, name.length, LATIN_1));
+        }
+        case TarConstants.LF_GNUTYPE_LONGLINK -> extended();
         default -> {
           return entry(header, fields);
         }
@@ -95,84 +116,95 @@ final class TarReader {
     }
   }
 
-  private TarEntry entry(TarHeader header, Map<String, String> fields) throws IOException {
-    String name = fields.getOrDefault(PaxFields.PATH, header.name());
+  private TarEntry entry(TarArchiveEntry header, Map<String, String> fields) throws IOException {
+    String name = fields.getOrDefault(PaxFields.PATH, header.getName());
     String size = fields.get(PaxFields.SIZE);
     if (size != null) {
       expect(PaxFields.number(size));
     }
-    if (header.isWithoutContent()) {
+    byte type = header.getLinkFlag();
+    // Links, devices, folders and pipes have no content, whatever their size field says.
+    if (type >= TarConstants.LF_LINK && type <= TarConstants.LF_FIFO) {
       expect(0);
     }
-    boolean more = header.isMapContinued();
+    // The map of a sparse file's holes may continue in further blocks.
+    boolean more = header.isOldGNUSparse() && header.isExtended();
     while (more) {
-      byte[] map = in.readNBytes(TarHeader.SIZE);
-      if (map.length < TarHeader.SIZE) {
-        throw BadArchive.cutOff();
-      }
-      count(map.length);
-      more = map[504] != 0;
+      more = TarUtils.parseBoolean(read(BLOCK), TarConstants.SPARSELEN_GNU_SPARSE);
     }
-    return new TarEntry(name, left, type(header.type(), name, fields), fields);
+    return new TarEntry(name, left, type(type, name, fields), fields);
   }
 
-  private static TarEntry.Type type(char type, String name, Map<String, String> fields) {
-    if (type == 'S' || PaxFields.isSparse(fields)) {
+  private static TarEntry.Type type(byte type, String name, Map<String, String> fields) {
+    if (type == TarConstants.LF_GNUTYPE_SPARSE || PaxFields.isSparse(fields)) {
       return TarEntry.Type.SPARSE;
     }
-    boolean isOldFolder = type == 0 && name.endsWith("/");
-    boolean isFile = type == '0' || type == 0 || type == '7';
-    return isFile && !isOldFolder ? TarEntry.Type.FILE : TarEntry.Type.OTHER;
+    return switch (type) {
+      case TarConstants.LF_NORMAL, TarConstants.LF_CONTIG -> TarEntry.Type.FILE;
+      case TarConstants.LF_OLDNORM -> name.endsWith("/") ? TarEntry.Type.OTHER : TarEntry.Type.FILE;
+      default -> TarEntry.Type.OTHER;
+    };
   }
 
   /// The next header. Null at the end, which is two empty blocks or just the end of the stream.
-  private @Nullable TarHeader header() throws IOException {
-    byte[] block = in.readNBytes(TarHeader.SIZE);
+  private @Nullable TarArchiveEntry header() throws IOException {
+    byte[] block = in.readNBytes(BLOCK);
     if (block.length == 0 && !begun) {
       throw new BadArchive("empty file");
     }
-    if (block.length > 0 && block.length < TarHeader.SIZE) {
+    if (block.length > 0 && block.length < BLOCK) {
       throw begun ? BadArchive.cutOff() : new BadArchive("truncated header");
     }
     begun = true;
-    TarHeader header = new TarHeader(block);
-    if (block.length == 0 || header.isEnd()) {
+    if (ArchiveUtils.isArrayZero(block, block.length)) {
       return null;
     }
-    if (!header.isIntact()) {
-      throw new BadArchive("invalid header");
-    }
-    count(TarHeader.SIZE);
-    expect(header.size());
+    TarArchiveEntry header = decode(block);
+    count(BLOCK);
+    expect(header.getSize());
     return header;
   }
 
+  private static TarArchiveEntry decode(byte[] block) throws BadArchive {
+    try {
+      if (TarUtils.verifyCheckSum(block)) {
+        if (block[TarConstants.LF_OFFSET] == TarConstants.LF_GNUTYPE_SPARSE) {
+          // Nothing here needs the full size, and the library cannot read it from 8 GiB on.
+          Arrays.fill(block, FULL_SIZE, FULL_SIZE + TarConstants.REALSIZELEN_GNU, (byte) 0);
+        }
+        return new TarArchiveEntry(block, LATIN_1, /* lenient= */ true);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      // A field is malformed, which the sender is told in the same words as a wrong checksum.
+    }
+    throw new BadArchive("invalid header");
+  }
+
   private void expect(long size) throws BadArchive {
-    if (size < 0 || size > Long.MAX_VALUE - TarHeader.SIZE) {
+    if (size < 0 || size > Long.MAX_VALUE - BLOCK) {
       throw new BadArchive("invalid header");
     }
     left = size;
-    padding = -size & (TarHeader.SIZE - 1);
+    padding = -size & (BLOCK - 1);
   }
 
   private byte[] extended() throws IOException {
     if (left > MAX_EXTENDED) {
       throw new BadArchive("a header is too long");
     }
-    byte[] bytes = in.readNBytes((int) left);
-    if (bytes.length < left) {
-      throw BadArchive.cutOff();
-    }
-    count(left);
+    byte[] bytes = read((int) left);
     left = 0;
     return bytes;
   }
 
-  /// The name before the zero byte that ends it.
-  private static String cut(byte[] name) {
-    String text = new String(name, StandardCharsets.ISO_8859_1);
-    int end = text.indexOf('\0');
-    return end < 0 ? text : text.substring(0, end);
+  /// Reads bytes that belong to no file.
+  private byte[] read(int size) throws IOException {
+    byte[] bytes = in.readNBytes(size);
+    if (bytes.length < size) {
+      throw BadArchive.cutOff();
+    }
+    count(size);
+    return bytes;
   }
 
   /// More of the entry's content; an empty array at its end.

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.http.BlockingBody;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -255,6 +256,78 @@ class ArchiveUploadTest {
     byte[] archive = new Tar().entry('S', "holes", "x", 1).file("ok", "1").end();
     assertThat(upload("/c?extract-archive=tar", archive))
         .isEqualTo(outcome(1, "", "400 Bad Request", "c/holes, 501 Not Implemented\n"));
+  }
+
+  @Test
+  void filesAfterSparseFilesOfManyGigabytesAreStored() throws Exception {
+    byte[] archive =
+        new Tar()
+            .inHeader(257, "ustar  \0")
+            // The map of holes continues in two blocks, and the full size is 9 GiB in base 256.
+            .inHeader(482, "\1\u0080\0\0\0\0\0\0\2@\0\0\0")
+            .entry('S', "gnu", "", 1)
+            .block("\0".repeat(504) + "\1")
+            .block("")
+            .block("x")
+            .pax("GNU.sparse.major", "1", "GNU.sparse.realsize", "" + (9L << 30))
+            .file("posix", "1\n" + (9L << 30) + "\n0\n")
+            .file("ok", "1")
+            .end();
+    ArchiveUpload patient =
+        new ArchiveUpload(BulkConfig.defaults(), executor, new SharedMemory(1 << 30));
+    RequestContext request =
+        Requests.of(
+            "PUT",
+            "/v1/a/c?extract-archive=tar",
+            Body.of(archive),
+            "Content-Length",
+            "" + archive.length);
+    assertThat(Requests.text(patient.handle(request, this::behind)))
+        .isEqualTo(
+            outcome(
+                1,
+                "",
+                "400 Bad Request",
+                "c/gnu, 501 Not Implemented\n",
+                "c/posix, 501 Not Implemented\n"));
+  }
+
+  @Test
+  void namesThatAreNotUtf8KeepTheirBytesAndStayApart() throws Exception {
+    byte[] archive =
+        new Tar()
+            .pax("path", "caf\u00e8")
+            .file("short", "1")
+            .pax("path", "caf\u00e9")
+            .file("short", "2")
+            .file("caf\u00ea", "3")
+            .end();
+    upload("/c?extract-archive=tar", archive);
+    assertThat(stored).containsOnlyKeys("/v1/a/c/caf%E8", "/v1/a/c/caf%E9", "/v1/a/c/caf%EA");
+  }
+
+  @Test
+  void prefixesAndBinarySizesAreReadAndUnusedFieldsMayHoldAnything() throws Exception {
+    byte[] archive =
+        new Tar()
+            .inHeader(345, "some/folder")
+            .file("a", "1")
+            .inHeader(124, "\u0080" + "\0".repeat(10) + "\2")
+            .file("b", "22")
+            .inHeader(100, "no mode, no owner")
+            .entry('1', "link", "", 1000)
+            .file("c", "3")
+            .end();
+    assertThat(upload("/c?extract-archive=tar", archive)).isEqualTo(outcome(3, "", "201 Created"));
+    assertThat(stored)
+        .isEqualTo(Map.of("/v1/a/c/some/folder/a", "1", "/v1/a/c/b", "22", "/v1/a/c/c", "3"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9", "-1", "\u00ff\u00ff", "\u0080\1", "\u0080\0\0\0\u0080"})
+  void aSizeThatIsNoneIsAnInvalidHeader(String size) throws Exception {
+    assertThat(upload("/c?extract-archive=tar", new Tar().inHeader(124, size).file("a", "").end()))
+        .isEqualTo(outcome(0, "Invalid Tar File: invalid header", "400 Bad Request"));
   }
 
   @Test

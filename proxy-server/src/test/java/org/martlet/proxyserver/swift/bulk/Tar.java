@@ -2,11 +2,14 @@ package org.martlet.proxyserver.swift.bulk;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 
 /// Makes archives for tests, sound ones and others. Texts hold one byte a char.
 public final class Tar {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final Map<Integer, String> nextHeader = new HashMap<>();
 
   public Tar file(String name, String content) {
     return entry('0', name, content, content.length());
@@ -18,6 +21,18 @@ public final class Tar {
     header(type, name, size);
     write(content);
     write("\0".repeat(-content.length() & 511));
+    return this;
+  }
+
+  /// Puts the text at an offset of the next header, in place of what is usually there.
+  Tar inHeader(int offset, String text) {
+    nextHeader.put(offset, text);
+    return this;
+  }
+
+  /// Appends a block without a header.
+  Tar block(String text) {
+    write(text + "\0".repeat(512 - text.length()));
     return this;
   }
 
@@ -47,6 +62,8 @@ public final class Tar {
     put(block, 148, "        ");
     block[156] = (byte) type;
     put(block, 257, "ustar\00000");
+    nextHeader.forEach((offset, text) -> put(block, offset, text));
+    nextHeader.clear();
     int sum = 0;
     for (byte b : block) {
       sum += b & 0xff;
