@@ -1,40 +1,23 @@
 package org.martlet.common.tls;
 
-import java.io.ByteArrayInputStream;
-import java.math.BigInteger;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.SecureRandom;
-import java.security.Signature;
-import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
-import org.martlet.common.model.Sha256;
+import javax.security.auth.x500.X500Principal;
 
-/// Makes a certificate with its key (EC, P-256). The JDK has no public way to make one.
-///
-/// - Shape: X.509 version 3 (RFC 5280), signed with ECDSA and SHA-256. It has the key identifiers
-///   that strict clients demand, such as Python's since 3.13.
+/// A certificate that Martlet makes, with its key (EC, P-256).
 public final class NewCertificate {
-  private static final byte[] ECDSA_SHA256 = Der.sequence(Der.object(1, 2, 840, 10045, 4, 3, 2));
-  private static final byte[] TRUE = {(byte) 0xff};
-  private static final int SERIAL_BITS = 127;
-  private static final int KEY_ID_BYTES = 20;
-  private static final Instant SHORT_YEARS_END = Instant.parse("2050-01-01T00:00:00Z");
-
   private final X509Certificate certificate;
   private final PrivateKey key;
 
@@ -48,8 +31,7 @@ public final class NewCertificate {
 
   /// Makes a certificate that can sign others.
   public static NewCertificate authority(String name, Validity valid) {
-    KeyPair keys = keys();
-    return make(name(name), keys, name(name), keys, valid, List.of());
+    return selfSigned(name, List.of(), valid);
   }
 
   /// Reads an authority that was made and saved earlier: the first certificate that has the key.
@@ -69,9 +51,8 @@ public final class NewCertificate {
   ///
   /// @return the cross-certificate, as PEM
   public String vouchFor(NewCertificate other, Validity valid) {
-    byte[] subject = other.certificate.getSubjectX500Principal().getEncoded();
-    byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
-    return make(subject, other.pair(), issuer, pair(), valid, List.of()).certificatePem();
+    X509Certificate own = other.certificate;
+    return pem(signer().sign(own.getSubjectX500Principal(), own.getPublicKey(), valid, List.of()));
   }
 
   public boolean isFirstIn(Path file) throws TlsProblem {
@@ -83,12 +64,13 @@ public final class NewCertificate {
     return Certificates.read(file).stream()
         .filter(one -> one.getPublicKey().equals(certificate.getPublicKey()))
         .filter(one -> !one.getIssuerX500Principal().equals(one.getSubjectX500Principal()))
-        .map(one -> new NewCertificate(one, key).certificatePem())
+        .map(NewCertificate::pem)
         .collect(Collectors.joining());
   }
 
-  private KeyPair pair() {
-    return new KeyPair(certificate.getPublicKey(), key);
+  private CertificateSigner signer() {
+    return new CertificateSigner(
+        certificate.getSubjectX500Principal(), new KeyPair(certificate.getPublicKey(), key));
   }
 
   /// Makes a certificate that signs itself. Clients must be told to trust it.
@@ -96,18 +78,41 @@ public final class NewCertificate {
   /// @param hosts names and addresses of the server
   public static NewCertificate selfSigned(String name, List<String> hosts, Validity valid) {
     KeyPair keys = keys();
-    return make(name(name), keys, name(name), keys, valid, hosts);
+    X500Principal own = CertificateSigner.name(name);
+    return new NewCertificate(
+        new CertificateSigner(own, keys).sign(own, keys.getPublic(), valid, hosts),
+        keys.getPrivate());
   }
 
   /// Makes a certificate that this authority signs.
   public NewCertificate issue(String name, List<String> hosts, Validity valid) {
-    byte[] issuer = certificate.getSubjectX500Principal().getEncoded();
-    return make(name(name), keys(), issuer, pair(), valid, hosts);
+    KeyPair keys = keys();
+    return new NewCertificate(
+        signer().sign(CertificateSigner.name(name), keys.getPublic(), valid, hosts),
+        keys.getPrivate());
   }
 
   /// Whether a certificate that was made here is for exactly these names and addresses.
   public static boolean isFor(X509Certificate certificate, List<String> hosts) {
-    return Arrays.equals(certificate.getExtensionValue("2.5.29.17"), Der.octets(names(hosts)));
+    try {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      return names != null
+          && names.stream()
+              .map(name -> addressOrName(name.get(1).toString()))
+              .toList()
+              .equals(hosts.stream().map(NewCertificate::addressOrName).toList());
+    } catch (CertificateParsingException e) {
+      return false;
+    }
+  }
+
+  /// Returns a value that is equal for all notations of one address.
+  private static Object addressOrName(String host) {
+    try {
+      return InetAddress.ofLiteral(host);
+    } catch (IllegalArgumentException e) {
+      return host;
+    }
   }
 
   public X509Certificate certificate() {
@@ -115,6 +120,10 @@ public final class NewCertificate {
   }
 
   public String certificatePem() {
+    return pem(certificate);
+  }
+
+  private static String pem(X509Certificate certificate) {
     try {
       return pem("CERTIFICATE", certificate.getEncoded());
     } catch (GeneralSecurityException e) {
@@ -129,9 +138,7 @@ public final class NewCertificate {
 
   private static String pem(String label, byte[] content) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    return "-----BEGIN %s-----%n%s%n-----END %s-----%n"
-        .formatted(label, lines, label)
-        .replace("\r", "");
+    return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
   }
 
   private static KeyPair keys() {
@@ -142,100 +149,5 @@ public final class NewCertificate {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java platform has EC keys", e);
     }
-  }
-
-  /// @param hosts empty for an authority
-  private static NewCertificate make(
-      byte[] subject,
-      KeyPair keys,
-      byte[] issuer,
-      KeyPair signer,
-      Validity valid,
-      List<String> hosts) {
-    byte[] extensions =
-        Der.sequence(hosts.isEmpty() ? ofAuthority() : ofServer(hosts), keyIds(keys, signer));
-    byte[] content =
-        Der.sequence(
-            Der.of(0xa0, Der.integer(BigInteger.TWO)),
-            Der.integer(new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS)),
-            ECDSA_SHA256,
-            issuer,
-            Der.sequence(time(valid.from()), time(valid.until())),
-            subject,
-            keys.getPublic().getEncoded(),
-            Der.of(0xa3, extensions));
-    try {
-      Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign(signer.getPrivate());
-      signature.update(content);
-      byte[] whole = Der.sequence(content, ECDSA_SHA256, Der.bits(signature.sign()));
-      X509Certificate made =
-          (X509Certificate)
-              CertificateFactory.getInstance("X.509")
-                  .generateCertificate(new ByteArrayInputStream(whole));
-      return new NewCertificate(made, keys.getPrivate());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a certificate could not be made", e);
-    }
-  }
-
-  /// May sign certificates (`basicConstraints`, `keyUsage`).
-  private static byte[] ofAuthority() {
-    return Der.joined(
-        extension(Der.object(2, 5, 29, 19), true, Der.sequence(Der.of(0x01, TRUE))),
-        extension(Der.object(2, 5, 29, 15), true, Der.of(0x03, new byte[] {1, 6})));
-  }
-
-  /// Is a server with these names (`subjectAltName`, `extendedKeyUsage`).
-  private static byte[] ofServer(List<String> hosts) {
-    return Der.joined(
-        extension(Der.object(2, 5, 29, 19), true, Der.sequence()),
-        extension(
-            Der.object(2, 5, 29, 37), false, Der.sequence(Der.object(1, 3, 6, 1, 5, 5, 7, 3, 1))),
-        extension(Der.object(2, 5, 29, 17), false, names(hosts)));
-  }
-
-  private static byte[] names(List<String> hosts) {
-    return Der.sequence(hosts.stream().map(NewCertificate::host).toArray(byte[][]::new));
-  }
-
-  /// Says which key it has, and which key has signed it (`subjectKeyIdentifier`,
-  /// `authorityKeyIdentifier`).
-  private static byte[] keyIds(KeyPair own, KeyPair signer) {
-    return Der.joined(
-        extension(Der.object(2, 5, 29, 14), false, Der.octets(keyId(own))),
-        extension(Der.object(2, 5, 29, 35), false, Der.sequence(Der.of(0x80, keyId(signer)))));
-  }
-
-  private static byte[] keyId(KeyPair keys) {
-    return Arrays.copyOf(Sha256.digest().digest(keys.getPublic().getEncoded()), KEY_ID_BYTES);
-  }
-
-  private static byte[] extension(byte[] id, boolean critical, byte[] value) {
-    return critical
-        ? Der.sequence(id, Der.of(0x01, TRUE), Der.octets(value))
-        : Der.sequence(id, Der.octets(value));
-  }
-
-  private static byte[] host(String host) {
-    try {
-      return Der.of(0x87, InetAddress.ofLiteral(host).getAddress());
-    } catch (IllegalArgumentException e) {
-      return Der.of(0x82, host.getBytes(StandardCharsets.US_ASCII));
-    }
-  }
-
-  private static byte[] name(String common) {
-    byte[] text = Der.of(0x0c, common.getBytes(StandardCharsets.UTF_8));
-    return Der.sequence(Der.of(0x31, Der.sequence(Der.object(2, 5, 4, 3), text)));
-  }
-
-  private static byte[] time(Instant time) {
-    boolean isShort = time.isBefore(SHORT_YEARS_END);
-    String text =
-        DateTimeFormatter.ofPattern(isShort ? "yyMMddHHmmss'Z'" : "yyyyMMddHHmmss'Z'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC)
-            .format(time);
-    return Der.of(isShort ? 0x17 : 0x18, text.getBytes(StandardCharsets.US_ASCII));
   }
 }

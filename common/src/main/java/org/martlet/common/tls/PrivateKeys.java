@@ -1,6 +1,6 @@
 package org.martlet.common.tls;
 
-import java.math.BigInteger;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -11,16 +11,15 @@ import java.security.Signature;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /// Reads private keys in the usual forms: PKCS#8, and the older ones of RSA (PKCS#1) and EC (SEC
 /// 1), which the JDK does not read.
 final class PrivateKeys {
-  private static final byte[] VERSION = Der.integer(BigInteger.ZERO);
-
-  /// `rsaEncryption`, with parameters that are null.
-  private static final byte[] RSA =
-      Der.sequence(Der.object(1, 2, 840, 113549, 1, 1, 1), Der.of(0x05));
-
   private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
 
   private static final byte[] TEXT = {1, 2, 3};
@@ -37,7 +36,7 @@ final class PrivateKeys {
         }
         case "RSA PRIVATE KEY" -> {
           checkUnlocked(file, block.isLocked());
-          return key(file, wrapped(RSA, file.content(block)));
+          return key(file, Pkcs8.ofRsa(file.content(block)));
         }
         case "EC PRIVATE KEY" -> {
           checkUnlocked(file, block.isLocked());
@@ -46,7 +45,7 @@ final class PrivateKeys {
           }
           // The key need not name its curve. It must be that of the certificate, otherwise the two
           // do not match.
-          return key(file, wrapped(Der.first(certified.getEncoded()), file.content(block)));
+          return key(file, Pkcs8.ofEc(file.content(block), certified));
         }
         case "ENCRYPTED PRIVATE KEY" -> checkUnlocked(file, true);
         case "OPENSSH PRIVATE KEY" ->
@@ -71,10 +70,6 @@ final class PrivateKeys {
               + file.path()
               + " -out NEW-FILE, and keep that from others");
     }
-  }
-
-  private static byte[] wrapped(byte[] algorithm, byte[] key) {
-    return Der.sequence(VERSION, algorithm, Der.octets(key));
   }
 
   private static PrivateKey key(PemFile file, byte[] pkcs8) throws TlsProblem {
@@ -136,5 +131,26 @@ final class PrivateKeys {
           case "EC" -> "SHA256withECDSA";
           default -> key.getAlgorithm();
         });
+  }
+
+  /// Wraps keys of the older forms as PKCS#8. This is a class of its own, so that only such keys
+  /// make the JVM load Bouncy Castle.
+  private static final class Pkcs8 {
+    static byte[] ofRsa(byte[] key) {
+      return of(
+          new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE), key);
+    }
+
+    static byte[] ofEc(byte[] key, PublicKey certified) {
+      return of(SubjectPublicKeyInfo.getInstance(certified.getEncoded()).getAlgorithm(), key);
+    }
+
+    private static byte[] of(AlgorithmIdentifier algorithm, byte[] key) {
+      try {
+        return new PrivateKeyInfo(algorithm, key).getEncoded();
+      } catch (IOException e) {
+        throw new IllegalStateException("a key could not be encoded", e);
+      }
+    }
   }
 }

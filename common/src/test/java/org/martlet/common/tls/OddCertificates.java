@@ -1,13 +1,13 @@
 package org.martlet.common.tls;
 
 import java.io.IOException;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /// Writes certificates with keys of kinds that Martlet does not make. Their signatures are not
@@ -21,23 +21,16 @@ public final class OddCertificates {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(bits);
     KeyPair keys = generator.generateKeyPair();
-    byte[] name = new X500Principal("CN=odd").getEncoded();
-    byte[] signedWith = Der.sequence(Der.object(1, 2, 840, 10045, 4, 3, 2));
-    byte[] content =
-        Der.sequence(
-            Der.integer(BigInteger.ONE),
-            signedWith,
-            name,
-            Der.sequence(time("200101000000Z"), time("491231000000Z")),
-            name,
-            keys.getPublic().getEncoded());
-    byte[] whole = Der.sequence(content, signedWith, Der.bits(new byte[8]));
+    X500Principal name = new X500Principal("CN=odd");
+    var valid =
+        new NewCertificate.Validity(
+            Instant.parse("2020-01-01T00:00:00Z"), Instant.parse("2049-12-31T00:00:00Z"));
+    byte[] whole =
+        new CertificateSigner(name, KeyPairGenerator.getInstance("EC").generateKeyPair())
+            .sign(name, keys.getPublic(), valid, List.of("odd"))
+            .getEncoded();
     Files.writeString(files.certificate(), pem("CERTIFICATE", whole));
     Files.writeString(files.key(), pem("PRIVATE KEY", keys.getPrivate().getEncoded()));
-  }
-
-  private static byte[] time(String text) {
-    return Der.of(0x17, text.getBytes(StandardCharsets.US_ASCII));
   }
 
   static String pem(String label, byte[] content) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,20 @@ class ServerIdentityTest {
         java.util.Arrays.copyOfRange(pkcs8, pkcs8.length - lengthOfOld(pkcs8), pkcs8.length);
     Files.writeString(files.key(), pem("EC PRIVATE KEY", old));
     assertThat(read(files).chain()).hasSize(1);
+  }
+
+  @Test
+  void keysInTheOldFormOfRsaAreRead() throws Exception {
+    OddCertificates.write(files, "RSA", 2048);
+    byte[] pkcs8 = read(files).key().getEncoded();
+    byte[] old = PrivateKeyInfo.getInstance(pkcs8).getPrivateKey().getOctets();
+    Files.writeString(files.key(), pem("RSA PRIVATE KEY", old));
+    assertThat(read(files).key().getEncoded()).isEqualTo(pkcs8);
+
+    for (byte[] damaged : new byte[][] {{}, {1, 2, 3}}) {
+      Files.writeString(files.key(), pem("RSA PRIVATE KEY", damaged));
+      assertRefused(files, "server.key", "the key is damaged");
+    }
   }
 
   private static int lengthOfOld(byte[] pkcs8) {
