@@ -2,6 +2,8 @@ package org.martlet.common.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertPathValidator;
@@ -16,6 +18,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.tls.NewCertificate.Validity;
 
 /// Compares new certificates with those in the home of the oldest golden machine.
@@ -90,6 +94,17 @@ class NewCertificateTest {
         .isTrue();
     assertThat(NewCertificate.isFor(made, List.of("*.example.com", "1st.example", "fd00::2")))
         .isFalse();
+  }
+
+  /// The JVM links the classes of its cache at every start, also for a short command. It would then
+  /// have to check the signatures of each jar of Bouncy Castle that linking needs.
+  @ParameterizedTest
+  @ValueSource(classes = {CertificateSigner.class, NewCertificate.class, PrivateKeys.class})
+  void linksWithoutBouncyCastle(Class<?> type) throws Exception {
+    URL[] own = {type.getProtectionDomain().getCodeSource().getLocation()};
+    try (var alone = new URLClassLoader(own, ClassLoader.getPlatformClassLoader())) {
+      assertThat(Class.forName(type.getName(), true, alone).getClassLoader()).isSameAs(alone);
+    }
   }
 
   private static void assertAlike(X509Certificate made, X509Certificate stored, String... same) {
