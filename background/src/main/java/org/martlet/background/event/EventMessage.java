@@ -63,6 +63,7 @@ final class EventMessage {
   /// @throws java.util.NoSuchElementException if the event has no note
   static byte[] of(QueuedEvent event, EventReceiver.Format format, SealedEtags etags) {
     EventNote note = event.note().orElseThrow();
+    Optional<EventNote.Shown> shown = note.shown().or(() -> stored(event.facts()));
     String name = String.valueOf(event.path().container());
     Bucket bucket =
         new Bucket(name, Map.of("principalId", event.path().account()), "arn:aws:s3:::" + name);
@@ -76,17 +77,19 @@ final class EventMessage {
             Map.of("principalId", note.user()),
             Map.of("sourceIPAddress", note.address().isEmpty() ? NO_CLIENT : note.address()),
             ImmutableMap.of("x-amz-request-id", note.request(), "x-amz-id-2", note.request()),
-            new S3("1.0", note.rule(), bucket, object(event, note, etags)));
+            new S3("1.0", note.rule(), bucket, object(event, shown, etags)));
     Object message =
         switch (format) {
           case AMAZON -> Map.of("Records", List.of(record));
-          case MINIO -> MinioMessage.of(event, Json.MAPPER.valueToTree(record));
+          case MINIO ->
+              MinioMessage.of(
+                  event, shown.flatMap(EventNote.Shown::type), Json.MAPPER.valueToTree(record));
         };
     return Json.text(message).getBytes(StandardCharsets.UTF_8);
   }
 
-  private static Subject object(QueuedEvent event, EventNote note, SealedEtags etags) {
-    Optional<EventNote.Shown> shown = note.shown().or(() -> stored(event.facts()));
+  private static Subject object(
+      QueuedEvent event, Optional<EventNote.Shown> shown, SealedEtags etags) {
     String version = shown.map(EventNote.Shown::version).orElse(version(event.facts()));
     return new Subject(
         PercentCoding.encodePath(String.valueOf(event.path().object())).replace("%20", "+"),
@@ -108,7 +111,8 @@ final class EventMessage {
                 new EventNote.Shown(
                     Long.parseLong(size),
                     S3Etags.ofRow(facts.getOrDefault("Etag", "")),
-                    version(facts)));
+                    version(facts),
+                    Optional.ofNullable(facts.get("Type"))));
   }
 
   private static String version(Map<String, String> facts) {

@@ -1,5 +1,6 @@
 package org.martlet.background.event;
 
+import java.util.Optional;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.http.PercentCoding;
 import tools.jackson.databind.node.ObjectNode;
@@ -11,7 +12,7 @@ final class MinioMessage {
   private MinioMessage() {}
 
   /// @param record in Amazon's form; it is changed, and becomes a part of the result
-  static ObjectNode of(QueuedEvent event, ObjectNode record) {
+  static ObjectNode of(QueuedEvent event, Optional<String> contentType, ObjectNode record) {
     EventNote note = event.note().orElseThrow();
     String key = String.valueOf(event.path().object());
     record
@@ -22,10 +23,9 @@ final class MinioMessage {
     record.putObject("source").put("host", note.address()).put("port", "").put("userAgent", "");
     ObjectNode object = record.withObject("/s3/object");
     object.put("key", PercentCoding.encode(key).replace("%20", "+"));
-    if (object.has("size")) {
-      String type = event.facts().getOrDefault("Type", "application/octet-stream");
-      object.put("contentType", type).putObject("userMetadata").put("content-type", type);
-    }
+    contentType.ifPresent(
+        type ->
+            object.put("contentType", type).putObject("userMetadata").put("content-type", type));
     ObjectNode message =
         record
             .objectNode()

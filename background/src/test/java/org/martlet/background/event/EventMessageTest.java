@@ -46,4 +46,26 @@ class EventMessageTest {
     assertThat(message("", "plain", (object, etag) -> Optional.empty()))
         .contains("\"sourceIPAddress\":\"s3.amazonaws.com\"");
   }
+
+  private static String inMiniosFormat(String note, Map<String, String> facts) {
+    ObjectPath path = ObjectPath.object("a", "c", "o");
+    var event = new QueuedEvent("id", path, 0, Timestamp.ofTicks(1), EventNote.parse(note), facts);
+    SealedEtags keyless = (object, etag) -> Optional.empty();
+    return new String(EventMessage.of(event, EventReceiver.Format.MINIO, keyless), UTF_8);
+  }
+
+  @Test
+  void aVersionThatIsMadeCurrentHasItsTypeInMiniosFormat() {
+    String note = Golden.roundTrip("event-note-of-choice", String.class);
+    assertThat(inMiniosFormat(note, Map.of()))
+        .contains("\"contentType\":\"image/png\"", "{\"content-type\":\"image/png\"}");
+    assertThat(EventNote.parse(note).orElseThrow().text()).isEqualTo(note);
+  }
+
+  @Test
+  void aTypeThatWasNotStoredIsNotGuessed() {
+    assertThat(inMiniosFormat("event=ObjectCreated:Copy&size=5&etag=e", Map.of()))
+        .contains("\"size\":5")
+        .doesNotContain("contentType", "content-type");
+  }
 }

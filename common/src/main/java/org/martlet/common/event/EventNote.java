@@ -1,6 +1,7 @@
 package org.martlet.common.event;
 
 import com.google.common.primitives.Longs;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import org.martlet.common.http.QueryString;
@@ -29,7 +30,15 @@ public record EventNote(
   /// What an event shows of an object.
   ///
   /// @param version empty if it was written without versioning
-  public record Shown(long size, String etag, String version) {}
+  /// @param type the content type; empty if it is unknown
+  public record Shown(long size, String etag, String version, Optional<String> type) {
+    private static final int MAX_TYPE_BYTES = 1024;
+
+    /// Whether a content type is short enough for a header, and for a page of the queue.
+    public static boolean fits(String type) {
+      return !type.isEmpty() && type.getBytes(StandardCharsets.UTF_8).length <= MAX_TYPE_BYTES;
+    }
+  }
 
   public EventNote(
       EventKind kind, String rule, String receiver, String user, String address, String request) {
@@ -61,15 +70,19 @@ public record EventNote(
                 .add("size", Long.toString(object.size))
                 .add("etag", object.etag)
                 .add("version", object.version));
+    shown.flatMap(Shown::type).ifPresent(type -> fields.add("type", type));
     return fields.toString();
   }
 
   /// Reads the result of [#text]; empty if its kind is unknown.
   public static Optional<EventNote> parse(String text) {
     QueryString fields = QueryString.parse(text);
+    Optional<String> type = Optional.ofNullable(fields.get("type"));
     Optional<Shown> shown =
         number(fields, "size")
-            .map(size -> new Shown(size, fields.getOr("etag", ""), fields.getOr("version", "")));
+            .map(
+                size ->
+                    new Shown(size, fields.getOr("etag", ""), fields.getOr("version", ""), type));
     return EventKind.of(fields.getOr("event", ""))
         .map(
             kind ->

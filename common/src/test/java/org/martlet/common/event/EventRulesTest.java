@@ -69,7 +69,8 @@ class EventRulesTest {
       assertThat(EventNote.parse(note.text())).contains(note);
       EventNote full =
           note.at(Instant.ofEpochMilli(i))
-              .showing(new EventNote.Shown(i, text(random), text(random)));
+              .showing(
+                  new EventNote.Shown(i, text(random), text(random), Optional.of(text(random))));
       assertThat(EventNote.parse(full.text())).contains(full);
     }
     assertThat(EventRules.parse("").all()).isEmpty();

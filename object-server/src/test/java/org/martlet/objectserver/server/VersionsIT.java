@@ -475,6 +475,18 @@ class VersionsIT {
   }
 
   @Test
+  void anEventHasAlsoALongTypeWithATab() throws Exception {
+    String name = "n".repeat(300);
+    Headers headers =
+        Headers.of("X-Timestamp", at(1), "Content-Type", "a/b;\tname=" + name)
+            .add("X-Backend-No-Listing-Update", "yes")
+            .add("X-Backend-Event", "created");
+    assertThat(node.send("PUT", "/a/c/o", Body.of(new byte[1]), headers).status()).isEqualTo(201);
+    assertThat(ask(node, "GET", "queue", new byte[0]).text())
+        .contains("\"Type\":\"a/b;\\tname=" + name + "\"");
+  }
+
+  @Test
   void anEventTellsWhatWasStoredAndWhetherItWasTaken() throws Exception {
     send("DELETE", 1, "X-Backend-Event", "nothing was there");
     assertThat(ask(node, "GET", "queue", new byte[0]).text()).contains("\"entries\":[]");

@@ -1,5 +1,6 @@
 package org.martlet.storageservice.object;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -7,6 +8,7 @@ import org.martlet.common.event.EventKind;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.event.EventRules;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
 import org.martlet.common.mirror.Mirror;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.QueueId;
@@ -93,11 +95,14 @@ record ObjectEvents(EventRules rules, Origin origin, String request, List<Mirror
 
   private static EventNote.Shown shown(Headers version, UnaryOperator<String> seal) {
     String name = ObjectHead.of(version).versionName();
+    String wire = version.getOr("Content-Type", "");
+    String text = PercentCoding.utf8(wire.getBytes(StandardCharsets.ISO_8859_1));
     return new EventNote.Shown(
         ContainerInfo.number(
             version.getOr(Attributes.SLO_SIZE, version.getOr("Content-Length", ""))),
         seal.apply(S3Etags.ofRow(version.getOr(Attributes.LISTED_ETAG, version.getOr("ETag", "")))),
-        name.equals(ObjectVersions.UNVERSIONED) ? "" : name);
+        name.equals(ObjectVersions.UNVERSIONED) ? "" : name,
+        Optional.of(text == null ? wire : text).filter(EventNote.Shown::fits));
   }
 
   private Optional<EventNote> note(EventKind kind, ObjectPath object) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.event.EventNote;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.DeviceChange;
@@ -36,10 +36,8 @@ final class Events {
 
   private static final String ETAG = "Etag";
 
-  /// The content type of a new body, unless it is too long or too odd for a page of the queue.
+  /// The content type of a new body, unless it is too long for a page of the queue.
   private static final String TYPE = "Type";
-
-  private static final Pattern USUAL_TYPE = Pattern.compile("[ -~]{1,255}");
 
   private Events() {}
 
@@ -99,7 +97,7 @@ final class Events {
       facts.put(SIZE, Long.toString(ListingRows.shownSize(shown)));
       facts.put(ETAG, ListedForm.parse(shown.etag()).etag());
       Optional.of(ListingRows.shownType(shown))
-          .filter(USUAL_TYPE.asMatchPredicate())
+          .filter(EventNote.Shown::fits)
           .ifPresent(type -> facts.put(TYPE, type));
     }
     ObjectState state =
