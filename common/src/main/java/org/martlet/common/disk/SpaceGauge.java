@@ -65,13 +65,16 @@ public final class SpaceGauge {
       return new Measure(takenAt, reserve, hard, databases, false, other, null);
     }
 
+    long floor(SpaceUse use) {
+      return Math.max(use.floor(reserve, hard), use.leftToDatabases(databases));
+    }
+
     /// Negative if less is free than this use must leave.
     long room(SpaceUse use) {
       if (space == null) {
         return Long.MAX_VALUE;
       }
-      long floor = Math.max(use.floor(reserve, hard), use.leftToDatabases(databases));
-      long room = (use.isWayOut() ? space.writable() : space.usable()) - floor;
+      long room = (use.isWayOut() ? space.writable() : space.usable()) - floor(use);
       boolean lacksInodes =
           use == SpaceUse.DATA
               ? !space.hasInodes(space.inodeReserve() + 1)
@@ -180,6 +183,11 @@ public final class SpaceGauge {
   /// The last result for the file system; empty before the first one; never blocks.
   public Optional<DiskSpace> lastSpace() {
     return Optional.ofNullable(last.space());
+  }
+
+  /// The bytes that bodies must leave free, by the last result; never blocks.
+  public long reserveBytes() {
+    return last.floor(SpaceUse.DATA);
   }
 
   private boolean isStale(long freshNanos) {

@@ -80,6 +80,7 @@ public record DevicesReport(List<Device> devices) {
   /// @param lastPass when it was last compared with all peers; or `never`, or why that is unknown
   /// @param policies by index
   /// @param latency by operation
+  /// @param reserveBytes the free space that bodies do not get; absent means none
   public record Store(
       int format,
       Map<String, Long> faults,
@@ -94,7 +95,8 @@ public record DevicesReport(List<Device> devices) {
       VolumesReport volumes,
       WrittenReport written,
       CompactionReport compaction,
-      AuditReport audit) {}
+      AuditReport audit,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) @OrEmpty long reserveBytes) {}
 
   /// @param losses how many loss records the device has; absent means none
   public record Repairs(

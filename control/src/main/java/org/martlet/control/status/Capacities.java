@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.model.DeviceId;
@@ -18,7 +19,7 @@ import org.martlet.common.ring.RingDevice;
 /// A ring distributes new data by its assignment, so the ring is full when its first device is
 /// full, however much space the others have. Each byte from a client brings `parts / partitions`
 /// bytes to a device, and the device with the least `free × partitions / parts` sets the limit.
-/// Devices on one file system share its free space. The reserve of a device is not subtracted.
+/// Devices on one file system share its free space. The reserve of a device is not free.
 /// With erasure coding, the fragment ring counts, and each of its parts gets a k-th of a byte.
 final class Capacities {
   /// The states of devices that do not tell how many objects they have.
@@ -27,10 +28,16 @@ final class Capacities {
 
   private final Map<String, ClusterStatus.Device> devices = new HashMap<>();
   private final List<Filling> filling;
+  private final ToLongFunction<RingDevice> reserves;
 
   /// @param devices all of the object rings
   /// @param filling those whose objects say nothing about how many there are
-  Capacities(List<ClusterStatus.Device> devices, List<Filling> filling) {
+  /// @param reserves the bytes that each device keeps free
+  Capacities(
+      List<ClusterStatus.Device> devices,
+      List<Filling> filling,
+      ToLongFunction<RingDevice> reserves) {
+    this.reserves = reserves;
     this.filling = filling;
     devices.forEach(device -> this.devices.put(device.node() + "/" + device.device(), device));
   }
@@ -84,12 +91,11 @@ final class Capacities {
   /// The known facts about one file system.
   private static final class Share {
     private final String device;
-    private final long free;
+    private long free = Long.MAX_VALUE;
     private long parts;
 
-    Share(String device, long free) {
+    Share(String device) {
       this.device = device;
-      this.free = free;
     }
   }
 
@@ -137,11 +143,12 @@ final class Capacities {
       if (found == null || disk == null) {
         known = false;
       } else {
-        shares.computeIfAbsent(
-                    SharedFileSystems.fileSystem(found),
-                    first -> new Share(found.node() + "/" + found.device(), disk.freeBytes()))
-                .parts +=
-            held;
+        Share share =
+            shares.computeIfAbsent(
+                SharedFileSystems.fileSystem(found),
+                first -> new Share(found.node() + "/" + found.device()));
+        share.parts += held;
+        share.free = Math.clamp(disk.freeBytes() - reserves.applyAsLong(device), 0, share.free);
       }
     }
     @Nullable Share least = null;

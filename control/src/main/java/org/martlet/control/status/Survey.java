@@ -132,7 +132,7 @@ public final class Survey {
             services(),
             outbox,
             explained(
-                new Capacities(devices, isMoving ? List.of() : Filling.of(this))
+                new Capacities(devices, isMoving ? List.of() : Filling.of(this), this::reserveOf)
                     .of(objectRings(), storedByPolicy(), own.byPolicy(), bodies(erasure))),
             damage.qualify(copies, erasure),
             Remaining.of(passes),
@@ -442,6 +442,10 @@ public final class Survey {
   Optional<DevicesReport.Device> deviceOf(RingDevice device) {
     return report(server(device), DevicesReport.PATH, DevicesReport.class)
         .flatMap(told -> told.device(device.device()));
+  }
+
+  private long reserveOf(RingDevice device) {
+    return deviceOf(device).map(told -> told.stored().reserveBytes()).orElse(0L);
   }
 
   /// `missing` if its server does not know it, and `unknown` if that does not answer.

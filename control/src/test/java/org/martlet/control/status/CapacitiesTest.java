@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.martlet.common.model.DeviceId;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
@@ -49,6 +51,18 @@ final class CapacitiesTest {
     assertThat(found.storedBytes()).isEqualTo(500);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 1", "8, 0", "9, 0"})
+  void aDeviceIsFullAtItsReserve(long reserve, long usable) {
+    List<ClusterStatus.Device> devices =
+        List.of(device(0, 3 * GIB, "1"), device(1, 8 * GIB, "1"), device(2, 9 * GIB, "1"));
+    ClusterStatus.Capacity found =
+        new Capacities(devices, List.of(), any -> reserve * GIB)
+            .of(Map.of(POLICY, ring()), Map.of(), Map.of(), Map.of());
+    assertThat(found.policies().getFirst().usableBytes()).isEqualTo(usable * GIB);
+    assertThat(found.freeBytes()).isEqualTo(20 * GIB);
+  }
+
   @Test
   void devicesOnOneFileSystemShareWhatIsFree() {
     List<ClusterStatus.Device> devices = new ArrayList<>();
@@ -66,7 +80,8 @@ final class CapacitiesTest {
             new int[][] {{0, 0, 0, 0}, {1, 1, 1, 2}},
             1);
     ClusterStatus.Capacity found =
-        new Capacities(devices, List.of()).of(Map.of(POLICY, ring), Map.of(), Map.of(), Map.of());
+        new Capacities(devices, List.of(), any -> 0)
+            .of(Map.of(POLICY, ring), Map.of(), Map.of(), Map.of());
     assertThat(found.rawBytes()).isEqualTo(10 * GIB);
     assertThat(found.policies().getFirst().usableBytes()).isEqualTo(4 * GIB);
   }
@@ -80,7 +95,7 @@ final class CapacitiesTest {
             Samples.device("10.0.0.2:6200", "d1", "unknown", null));
     assertThat(of(devices).usableBytes()).isNull();
     assertThat(
-            new Capacities(devices, List.of())
+            new Capacities(devices, List.of(), any -> 0)
                 .of(Map.of(POLICY, ring()), Map.of(), Map.of(), Map.of())
                 .complete())
         .isFalse();
@@ -94,7 +109,7 @@ final class CapacitiesTest {
             device(1, GIB, "1"),
             device(2, GIB, "1"));
     ClusterStatus.PolicyCapacity found =
-        new Capacities(devices, List.of())
+        new Capacities(devices, List.of(), any -> 0)
             .of(
                 Map.of(POLICY, ring()),
                 Map.of(0, new long[] {50, 500}),
@@ -123,7 +138,7 @@ final class CapacitiesTest {
     List<ClusterStatus.Device> devices =
         List.of(device(0, GIB, "1"), device(1, GIB, "1"), device(2, GIB, "1"));
     ClusterStatus.PolicyCapacity found =
-        new Capacities(devices, List.of(filling))
+        new Capacities(devices, List.of(filling), any -> 0)
             .of(Map.of(POLICY, ring()), Map.of(0, new long[] {60, 600}), Map.of(), Map.of())
             .policies()
             .getFirst();
@@ -131,7 +146,7 @@ final class CapacitiesTest {
   }
 
   private static ClusterStatus.PolicyCapacity of(List<ClusterStatus.Device> devices) {
-    return new Capacities(devices, List.of())
+    return new Capacities(devices, List.of(), any -> 0)
         .of(Map.of(POLICY, ring()), Map.of(0, new long[] {100, 1000}), Map.of(), Map.of())
         .policies()
         .getFirst();

@@ -207,7 +207,7 @@ final class ErasureStatusTest {
   @Test
   void capacityCountsEachBodyOnce() {
     ClusterStatus.PolicyCapacity found =
-        new Capacities(devices(), List.of())
+        new Capacities(devices(), List.of(), any -> 0)
             .of(
                 records,
                 Map.of(1, new long[] {6, 30}),

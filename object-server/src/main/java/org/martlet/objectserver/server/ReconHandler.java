@@ -296,7 +296,8 @@ final class ReconHandler {
             store.volumes(),
             store.written(),
             store.compaction(),
-            store.auditReport());
+            store.auditReport(),
+            store.reserveBytes());
     String state = DeviceMeters.State.of(status).tag();
     long waiting = device.lanes().depth();
     return new DevicesReport.Device(

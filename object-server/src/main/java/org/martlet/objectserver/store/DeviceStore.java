@@ -92,6 +92,9 @@ public interface DeviceStore extends AutoCloseable {
   /// The space as it was last measured; empty before the first measure; never blocks.
   Optional<DiskSpace> lastSpace();
 
+  /// The bytes that bodies must leave free, as last measured; never blocks.
+  long reserveBytes();
+
   /// Sets the listener for objects that are quarantined from now on, and replaces the previous one.
   /// It runs on the thread that found the damage, and must be quick.
   void whenQuarantined(QuarantineListener listener);

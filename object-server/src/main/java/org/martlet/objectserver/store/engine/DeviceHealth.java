@@ -329,6 +329,10 @@ final class DeviceHealth {
     return space.lastSpace();
   }
 
+  long reserveBytes() {
+    return space.reserveBytes();
+  }
+
   void foundFull() {
     space.foundFull();
   }

@@ -318,6 +318,11 @@ public final class LogDeviceStore implements DeviceStore {
   }
 
   @Override
+  public long reserveBytes() {
+    return parts.health().reserveBytes();
+  }
+
+  @Override
   public void whenQuarantined(QuarantineListener listener) {
     damaged.tell(listener);
   }
