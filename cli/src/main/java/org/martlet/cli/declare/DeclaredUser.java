@@ -148,6 +148,7 @@ record DeclaredUser(
 
   private void addCreation(Plan plan, List<String> groups) throws Refused {
     boolean isSameUser = keepAccessKeys || !plan.api().keys(login).isEmpty();
+    plan.api().checkName(login, groups, isSameUser);
     NewUser wanted =
         new NewUser(login, groups, key.map(Secret::reveal), disabled.orElse(false), isSameUser);
     List<String> words = new ArrayList<>(groups);

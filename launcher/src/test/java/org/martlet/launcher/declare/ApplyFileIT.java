@@ -319,4 +319,19 @@ class ApplyFileIT {
     assertThat(Setting.Target.find("", new Account(machine.api, "first"), "/first").head())
         .isEmpty();
   }
+
+  @Test
+  void aRemovedUsersNameWithGrantsIsRefusedBeforeTheFirstChange() throws Exception {
+    String ann = "[[user]]\nname = 'gone:ann'\n";
+    machine.apply(0, ann + bucket("gone") + "readers = ['gone:ann']\n");
+    machine.api.removeUser("gone:ann", false);
+    String file = "[[user]]\nname = 'gone:abe'\n" + ann;
+
+    assertThat(machine.apply(1, file, "--dry-run"))
+        .contains("line 3: user gone:ann: There was a user gone:ann");
+    assertThat(machine.apply(1, file)).contains("nothing was changed");
+    assertThat(machine.api.users("gone")).isEmpty();
+
+    assertThat(machine.apply(0, file + "keep_access_keys = true\n")).contains("2 changes made");
+  }
 }

@@ -97,6 +97,14 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
           .takes(LogInKey.class)
           .returns(KeyCheck.class)
           .lenient();
+  public static final Operation<Name, NewGroups, None> CHECK_NAME =
+      Operation.read(
+              "checkUserName",
+              "POST /users/{user}/check-name",
+              Right.OPERATOR,
+              "Refuses a name that a new user with these groups could not have.")
+          .with(Name.class)
+          .takes(NewGroups.class);
   public static final Operation<Name, None, User> DISABLE =
       Operation.change(
               "disableUser",
@@ -208,6 +216,7 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
         SET_GROUPS.to(this::setGroups),
         SET_KEY.to(this::setKey),
         CHECK_KEY.to(this::checkKey),
+        CHECK_NAME.to(this::checkName),
         DISABLE.to(call -> setDisabled(call, true)),
         ENABLE.to(call -> setDisabled(call, false)));
   }
@@ -284,6 +293,20 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
       throws IOException, InterruptedException {
     return new KeyCheck(
         users.hasPassword(Calls.manager(call), login(call), call.body().key.orElse("")));
+  }
+
+  private None checkName(AdminCall<Name, NewGroups> call) throws IOException, InterruptedException {
+    NewGroups asked = call.body();
+    users.checkCreation(
+        Calls.manager(call),
+        new UserAdministration.Wanted(
+            call.parameters().user,
+            asked.groups,
+            Optional.empty(),
+            false,
+            asked.keepAccessKeys,
+            Labels.NONE));
+    return None.NONE;
   }
 
   private User setDisabled(AdminCall<Name, None> call, boolean disabled)

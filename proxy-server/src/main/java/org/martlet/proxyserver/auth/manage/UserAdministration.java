@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.auth.manage;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,15 +199,7 @@ public final class UserAdministration {
     if (wanted.disabled) {
       manager.audit().detail("disabled", true);
     }
-    rights.mustAssign(manager, List.of(), wanted.groups);
-    rights.mustControl(manager, login, wanted.groups);
-    mustBeFree(manager, wanted);
-    boolean isNamesake = removed.has(login);
-    if (isNamesake
-        && !wanted.keepsKeys
-        && !auth.principal(auth.identity(login, wanted.groups)).isResellerAdmin()) {
-      removed.mustHaveNoGrants(manager, login);
-    }
+    boolean isNamesake = checkCreation(manager, wanted);
     StoredUsers.Made made =
         users.add(login, wanted.groups, password(manager, wanted.password), wanted.disabled);
     if (!wanted.labels.equals(Labels.NONE)) {
@@ -221,6 +214,24 @@ public final class UserAdministration {
       removed.forget(login);
     }
     return made;
+  }
+
+  /// Refuses what [#create] would refuse of a name and its groups, and changes nothing.
+  ///
+  /// @return whether the name is that of a removed user
+  @CanIgnoreReturnValue
+  public boolean checkCreation(Manager manager, Wanted wanted) throws InterruptedException {
+    String login = wanted.login;
+    rights.mustAssign(manager, List.of(), wanted.groups);
+    rights.mustControl(manager, login, wanted.groups);
+    mustBeFree(manager, wanted);
+    boolean isNamesake = removed.has(login);
+    if (isNamesake
+        && !wanted.keepsKeys
+        && !auth.principal(auth.identity(login, wanted.groups)).isResellerAdmin()) {
+      removed.mustHaveNoGrants(manager, login);
+    }
+    return isNamesake;
   }
 
   private void mustBeFree(Manager manager, Wanted wanted) throws InterruptedException {
