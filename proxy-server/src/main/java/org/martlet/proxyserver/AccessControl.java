@@ -1,9 +1,11 @@
 package org.martlet.proxyserver;
 
+import com.google.common.collect.Sets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.protocol.ListingAttributes;
 import org.martlet.proxyserver.auth.Authentication;
@@ -106,7 +108,11 @@ record AccessControl(
   /// Applies the configuration of users and of their providers, but for Keystone's.
   void change(ProxyServerConfig config, ClusterSecret secret, InstantSource clock) {
     sessions.federation().change(config.identity());
+    Set<String> before = users().configuredGroups().keySet();
     users().change(new TempAuth(config.tempAuth(), stored.users(), secret, clock));
+    stored
+        .removed()
+        .rememberConfigured(Sets.difference(before, users().configuredGroups().keySet()));
   }
 
   /// Answers at the log-in URL of Swift's API.

@@ -90,6 +90,7 @@ final class ProxyFixture implements AutoCloseable {
   private final EventLoops loops = TestLoops.start(1);
   private final NettyHttpClient backend = new NettyHttpClient(loops, HttpClientConfig.DEFAULT);
   private final HttpClient client = HttpClient.newHttpClient();
+  private final String commonConfig;
   private final ProxyServer proxy;
 
   ProxyFixture(String moreConfig) throws Exception {
@@ -118,12 +119,10 @@ final class ProxyFixture implements AutoCloseable {
     }
     RingHolder ring = new RingHolder(Ring.of(4, devices, rows, 1));
     InstantSource clock = InstantSource.system();
-    String text = "[listen]\n" + listening + CONFIG.formatted(tempAuth) + moreConfig;
-    ProxyServerConfig config =
-        ConfigReader.parse("test", withSharedBucketNames(text), ProxyServerConfig::read).config();
+    commonConfig = "[listen]\n" + listening + CONFIG.formatted(tempAuth);
     proxy =
         ProxyServer.start(
-            config,
+            config(moreConfig),
             new ClusterSettings(
                 new ClusterView(
                     new ClusterRings(ring, ring, Map.of(0, ring)),
@@ -282,5 +281,15 @@ final class ProxyFixture implements AutoCloseable {
     }
     String table = "[s3]\nunique_bucket_names = false\n";
     return toml.contains("[s3]\n") ? toml.replace("[s3]\n", table) : toml + "\n" + table;
+  }
+
+  private ProxyServerConfig config(String more) throws Exception {
+    String text = withSharedBucketNames(commonConfig + more);
+    return ConfigReader.parse("test", text, ProxyServerConfig::read).config();
+  }
+
+  /// Applies the configuration with another end, as a reload does.
+  void reload(String moreConfig) throws Exception {
+    proxy.change(config(moreConfig));
   }
 }

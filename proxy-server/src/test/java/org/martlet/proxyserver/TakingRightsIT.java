@@ -24,6 +24,9 @@ class TakingRightsIT {
   private static final String IAM = "iam POST / Version=2010-05-08&Action=";
   private static final String ALLOW =
       "{'Statement':[{'Effect':'Allow','Action':['s3:*'],'Resource':['arn:aws:s3:::*']}]}";
+  private static final String USERS =
+      "[[tempauth.user]]\naccount = 'test'\nuser = 'root'\nkey = 'password'\ngroups = ['.admin', '.reseller_admin']\n"
+          + forSixteen("[[tempauth.user]]\naccount = 'crowd'\nuser = 'user%d'\nkey = 'password'\n");
 
   private final HttpClient http = HttpClient.newHttpClient();
   private ProxyFixture proxy;
@@ -32,11 +35,7 @@ class TakingRightsIT {
 
   @BeforeAll
   void start() throws Exception {
-    proxy =
-        new ProxyFixture(
-            "[[tempauth.user]]\naccount = 'test'\nuser = 'root'\nkey = 'password'\ngroups = ['.admin', '.reseller_admin']\n"
-                + forSixteen(
-                    "[[tempauth.user]]\naccount = 'crowd'\nuser = 'user%d'\nkey = 'password'\n"));
+    proxy = new ProxyFixture(USERS);
     root = adminKey("test:root", "password");
     owner = adminKey("test:tester", "testing");
     swift("PUT", "AUTH_test/open");
@@ -177,6 +176,47 @@ class TakingRightsIT {
       assertThat(status(owner, creation.formatted(",'keep_access_keys':true"))).isEqualTo(403);
       ok(root, creation.formatted(",'keep_access_keys':true"));
     }
+  }
+
+  private void configure(String name, String password) throws Exception {
+    String table = "[[tempauth.user]]\naccount = 'test'\nuser = '%s'\nkey = '%s'\n";
+    proxy.reload(USERS + table.formatted(name, password));
+  }
+
+  @Test
+  void aNewUserInheritsNothingFromAUserOfTheConfiguration() throws Exception {
+    configure("filed", SECRET);
+    swift("PUT", "AUTH_test/filed", "X-Container-Read", "test:filed");
+    ok(owner, "mc* POST idp/builtin/policy/attach {'user':'filed','policies':['readwrite']}");
+    assertThat(lists("filed")).isEqualTo(204);
+    proxy.reload(USERS);
+
+    assertThat(owner.send(http, addUser("filed")).body()).contains("martlet users remove");
+    ok(root, "martlet DELETE users/test:filed");
+    assertThat(owner.send(http, addUser("filed")).body()).contains("AUTH_test/filed");
+    swift("DELETE", "AUTH_test/filed");
+    user("filed");
+    assertThat(lists("filed")).isEqualTo(403);
+  }
+
+  @Test
+  void aUserOfTheConfigurationKeepsItsKeysWithANewPasswordAndAsAStoredUser() throws Exception {
+    configure("moved", SECRET);
+    AdminSender moved = adminKey("test:moved", SECRET);
+    configure("moved", "another password");
+    ok(moved, "martlet GET keys");
+    proxy.reload(USERS);
+    ok(root, "martlet POST users {'user':'test:moved','keep_access_keys':true}");
+    ok(moved, "martlet GET keys");
+  }
+
+  @Test
+  void anOperatorHasANameRememberedOfWhichTheClusterKnowsNothing() throws Exception {
+    swift("PUT", "AUTH_test/unseen", "X-Container-Read", "test:unseen");
+    assertThat(status(root, "martlet DELETE users/test:unseen")).isEqualTo(404);
+    assertThat(status(owner, "martlet DELETE users/test:unseen?force=true")).isEqualTo(404);
+    ok(root, "martlet DELETE users/test:unseen?force=true");
+    assertThat(owner.send(http, addUser("unseen")).body()).contains("AUTH_test/unseen");
   }
 
   @Test

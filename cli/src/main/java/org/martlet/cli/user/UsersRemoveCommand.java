@@ -23,7 +23,8 @@ final class UsersRemoveCommand extends LoginCommand {
 
   @Option(
       names = "--force",
-      description = "Remove a user even if the key in MARTLET_ACCESS_KEY belongs to that user.")
+      description =
+          "Remove a user even if the key in MARTLET_ACCESS_KEY belongs to that user, or if the cluster knows nothing of a former user of proxy-server.toml.")
   private boolean force;
 
   @Override

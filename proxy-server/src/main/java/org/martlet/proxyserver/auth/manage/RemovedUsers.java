@@ -1,5 +1,7 @@
 package org.martlet.proxyserver.auth.manage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.collect.Iterables;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class RemovedUsers {
   public static final String CONTAINER = "removed";
 
+  /// The content of a mark while the user may still have policies and memberships.
+  private static final String OF_FILE = "configured";
+
   private static final int MOST_BUCKETS = 10_000;
   private static final int MOST_NAMED = 10;
   private static final int AT_ONCE = 16;
@@ -58,8 +63,24 @@ public final class RemovedUsers {
 
   /// Runs before a user is removed. No failure holds up the removal.
   void remember(String login) throws InterruptedException {
+    mark(login, "");
+  }
+
+  /// Runs after users have left this proxy's configuration. It takes nothing away from them,
+  /// because another proxy may still have them.
+  public void rememberConfigured(Set<String> logins) {
     try {
-      marks.write(PercentCoding.encode(login), new byte[0], Optional.empty());
+      for (String login : logins) {
+        mark(login, OF_FILE);
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void mark(String login, String content) throws InterruptedException {
+    try {
+      marks.write(PercentCoding.encode(login), content.getBytes(UTF_8), Optional.empty());
     } catch (Failure failure) {
       LOG.warn("a new user {} could inherit grants: {}", login, failure.getMessage());
     }
@@ -78,8 +99,21 @@ public final class RemovedUsers {
     return marks.read(PercentCoding.encode(login)).isPresent();
   }
 
+  /// Whether a user has left a configuration, and nobody has removed the user since.
+  boolean wasConfigured(String login) throws InterruptedException {
+    return marks
+        .read(PercentCoding.encode(login))
+        .filter(mark -> OF_FILE.equals(new String(mark, UTF_8)))
+        .isPresent();
+  }
+
   /// @throws ApiException 409 if anything is granted to the name
   void mustHaveNoGrants(Manager manager, String login) throws InterruptedException {
+    if (wasConfigured(login)) {
+      throw refusal(
+          login,
+          "It has left proxy-server.toml, and a new one could inherit its policies and groups. End those with martlet users remove");
+    }
     if (!turn.tryLock(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
       throw Failure.unavailable("another search for the grants of a removed user is under way");
     }

@@ -459,9 +459,9 @@ public final class UserAdministration {
   }
 
   /// Removes a user with all access keys, memberships and policies, or what an earlier attempt has
-  /// left.
+  /// left, or what a user of the configuration has left.
   ///
-  /// @param isForced see [KeyGuard]
+  /// @param isForced see [KeyGuard]; an operator also has an unknown name remembered with it
   public void remove(Manager manager, String login, boolean isForced) throws InterruptedException {
     manager.audit().changes("user:Delete", login);
     rights.mustControl(manager, login, List.of());
@@ -486,13 +486,18 @@ public final class UserAdministration {
     if (!isForced) {
       guard.mayRemove(login);
     }
-    if (users.mayHave(login)) {
+    boolean isStored = users.mayHave(login);
+    if (isStored) {
       removed.remember(login);
     }
     boolean existed = users.remove(login);
     int revoked = keys.revokeAll(login);
-    if (!directory.policies().forgetUser(login) && revoked == 0 && !existed) {
+    boolean wasFound = directory.policies().forgetUser(login) || revoked > 0 || existed;
+    if (!wasFound && !(isForced && manager.isOperator()) && !removed.wasConfigured(login)) {
       throw StoredUsers.unknown(login);
+    }
+    if (!isStored) {
+      removed.remember(login);
     }
   }
 
