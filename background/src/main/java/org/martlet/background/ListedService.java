@@ -29,7 +29,7 @@ record ListedService(Service service, BooleanSupplier isHeld) implements ListedJ
         note,
         Rate.NONE,
         new JobStatus.Controls(
-            service.whyNoPause().map(Control::impossible).orElse(Control.UNTIL_RESTART),
+            service.whyNoPause().map(Control::impossible).orElse(Control.UNTIL_RESUMED),
             Control.impossible(service.whyNoRate())));
   }
 

@@ -43,10 +43,10 @@ public final class ServiceLoops implements AutoCloseable {
     return services.stream().map(Service::status).toList();
   }
 
-  /// The services for the operators' list.
+  /// The services for the operators' list, which can pause them before they start.
   ///
   /// @param isHeld whether the budget of their requests is paused
-  public List<ListedJob> listed(BooleanSupplier isHeld) {
+  public static List<ListedJob> listed(List<Service> services, BooleanSupplier isHeld) {
     return services.stream().<ListedJob>map(one -> new ListedService(one, isHeld)).toList();
   }
 

@@ -88,7 +88,7 @@ class ServiceLoopsTest {
 
   private static ListedJob pausedInItsFirstPiece(ServiceLoops loops, Pieces pieces)
       throws InterruptedException {
-    ListedJob listed = loops.listed(() -> false).getFirst();
+    ListedJob listed = ServiceLoops.listed(List.of(pieces), () -> false).getFirst();
     loops.passNow();
     Waiting.await("the first piece", pieces.allowed::hasQueuedThreads);
     assertThat(listed.status().state()).isEqualTo(JobStatus.State.RUNNING);
@@ -125,11 +125,8 @@ class ServiceLoopsTest {
 
   @Test
   void servicesWaitWhileReplicationIsPaused() {
-    try (ServiceLoops loops =
-        ServiceLoops.start(List.of(new Work()), new SimpleMeterRegistry(), Timing.system())) {
-      JobStatus status = loops.listed(() -> true).getFirst().status();
-      assertThat(status.state()).isEqualTo(JobStatus.State.WAITING);
-      assertThat(status.note()).isEqualTo("repair is paused");
-    }
+    JobStatus status = ServiceLoops.listed(List.of(new Work()), () -> true).getFirst().status();
+    assertThat(status.state()).isEqualTo(JobStatus.State.WAITING);
+    assertThat(status.note()).isEqualTo("repair is paused");
   }
 }

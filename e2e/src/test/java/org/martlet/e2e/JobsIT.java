@@ -136,7 +136,7 @@ class JobsIT {
   @Test
   void aPausedServiceIsAWarningUntilItIsResumed() {
     for (String service : new String[] {"lifecycle", "sweeper", "scrubbing"}) {
-      assertThat(jobs(0, "pause " + service)).contains("or the server restarts");
+      assertThat(jobs(0, "pause " + service)).contains("across restarts");
       assertThat(state(service)).isEqualTo("paused");
       assertThat(run(1, new StatusCommand(), "")).contains("martlet jobs resume " + service);
       jobs(0, "resume " + service);

@@ -18,8 +18,7 @@ import org.martlet.common.job.Rate;
 record ListedRecord(String kind, Job job, JobStore store, Runnable wake) implements ListedJob {
   private static final JobStatus.Controls UNFINISHED =
       new JobStatus.Controls(
-          Control.lasts("until you resume it, also across restarts"),
-          Control.lasts("until the job ends, also across restarts"));
+          Control.UNTIL_RESUMED, Control.lasts("until the job ends, also across restarts"));
   private static final JobStatus.Controls ENDED =
       new JobStatus.Controls(
           Control.impossible("it has ended"), Control.impossible("it has ended"));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "List all jobs and services with their progress; pause or resume one, or set its rate.",
-      "A job keeps its pause and rate across restarts. A service keeps them until its server restarts."
+      "A pause lasts across restarts, and so does the rate of a job. A service keeps its rate until its server restarts."
     },
     footer = {
       "",

@@ -24,9 +24,9 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Pause or resume the repair of replicas on all storage nodes, or start a pass.",
-      "A pause lasts until you resume it or restart the node. For the replication of buckets, see martlet mirror."
+      "A pause lasts until you resume it, also across restarts. For the replication of buckets, see martlet mirror."
     },
-    footer = {"", "Exit code: 0 all nodes did so; 1 some did not; 2 no node answers."})
+    footer = {"", "Exit code: 0 all nodes did so; 1 some did not; 2 none did."})
 public final class RepairCommand extends DirectCommand {
   /// The actions of a node.
   enum Action {

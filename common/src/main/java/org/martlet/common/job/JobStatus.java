@@ -71,7 +71,7 @@ public record JobStatus(
 
   /// @param text if it is possible, how long it lasts; otherwise why not
   public record Control(boolean possible, String text) {
-    public static final Control UNTIL_RESTART = lasts("until you resume it or the server restarts");
+    public static final Control UNTIL_RESUMED = lasts("until you resume it, also across restarts");
 
     public static Control lasts(String howLong) {
       return new Control(true, howLong);

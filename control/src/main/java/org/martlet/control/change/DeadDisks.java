@@ -58,7 +58,7 @@ public final class DeadDisks implements ListedJob {
 
   private static final JobStatus.Controls CONTROLS =
       new JobStatus.Controls(
-          JobStatus.Control.UNTIL_RESTART,
+          JobStatus.Control.UNTIL_RESUMED,
           JobStatus.Control.impossible("repair moves its data; set the rate of that"));
 
   private final Cluster cluster;

@@ -44,7 +44,12 @@ public final class JobList {
   private final MeterRegistry metrics;
   private final InstantSource clock;
   private final Executor threads;
+  private final StoredPauses pauses;
   private final List<ListedJob> services = new CopyOnWriteArrayList<>();
+
+  /// By the name of each service, the name under which its pause is stored.
+  private final Map<String, String> pauseNames = new ConcurrentSkipListMap<>();
+
   private final Map<String, StoredJobs> kinds = new ConcurrentSkipListMap<>();
   private final AtomicBoolean isReading = new AtomicBoolean();
   private volatile AccountNames accounts = new AccountNames(List.of());
@@ -54,14 +59,34 @@ public final class JobList {
   private volatile Instant readAt = Instant.EPOCH;
 
   /// @param threads read the jobs for the metrics
-  public JobList(MeterRegistry metrics, InstantSource clock, Executor threads) {
+  public JobList(
+      MeterRegistry metrics, InstantSource clock, Executor threads, StoredPauses pauses) {
+    this.pauses = pauses;
     this.metrics = metrics;
     this.clock = clock;
     this.threads = threads;
   }
 
+  /// Lists a service, and pauses it if it was paused before this start. Call this before the
+  /// service's first pass.
+  ///
   /// @param service whose name stays
   public void add(ListedJob service) {
+    add(service, service.status().name());
+  }
+
+  /// Like [#add(ListedJob)], for a service whose name another process of the machine may have.
+  public void add(ListedJob service, String pauseName) {
+    JobStatus status = service.status();
+    if (status.controls().pause().possible() && pauses.has(pauseName)) {
+      LOG.info("{} stays paused until an operator resumes it", status.name());
+      try {
+        service.pause();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException("the pause of a service must not block", e);
+      }
+    }
+    pauseNames.put(status.name(), pauseName);
     services.add(service);
     for (State state : List.of(State.PAUSED, State.RUNNING, State.WAITING)) {
       count(service.status().name(), state, () -> service.status().state() == state ? 1 : 0);
@@ -165,13 +190,22 @@ public final class JobList {
 
   /// @return the status before; empty if nothing here has that name
   /// @throws IllegalArgumentException if it does not offer that
-  Optional<JobStatus> steer(Steering steering) throws InterruptedException {
+  /// @throws org.martlet.common.protocol.Refused if a service has obeyed, but that is not stored
+  public Optional<JobStatus> steer(Steering steering) throws InterruptedException {
     Optional<ListedJob> job = find(steering.name());
     if (job.isEmpty()) {
       return Optional.empty();
     }
     JobStatus before = shown(job.get().status());
-    steering.applyTo(job.get());
+    String pauseName = pauseNames.get(steering.name());
+    if (pauseName == null || steering.act() == Steering.Act.RATE) {
+      steering.applyTo(job.get());
+    } else {
+      synchronized (pauses) {
+        steering.applyTo(job.get());
+        pauses.set(pauseName, steering.act() == Steering.Act.PAUSE);
+      }
+    }
     return Optional.of(before);
   }
 

@@ -106,6 +106,8 @@ public record JobsPage(JobList list, UUID instance, BackendSignature signature, 
                       NO_SUCH_NAME, "no job or service has that name; 'martlet jobs' lists them"));
     } catch (IllegalArgumentException e) {
       return Response.text(400, String.valueOf(e.getMessage()));
+    } catch (Refused refused) {
+      return refused.response();
     } catch (Failure failure) {
       return Response.text(
           failure.kind() == Failure.Kind.CONFLICT ? 409 : 503,

@@ -190,6 +190,7 @@ class WritersAndCollectorsIT {
     Instant start = Instant.now().plus(ahead);
     try (UpMachine cluster = UpMachine.up(data, variables);
         Backend backend = new Backend(cluster, ahead)) {
+      backend.post("/replication/resume");
       Rest rest = new Rest(backend, start);
       assertAll(
           daysLater + " days later",

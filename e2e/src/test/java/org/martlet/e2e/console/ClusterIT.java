@@ -106,7 +106,7 @@ class ClusterIT extends UpCase {
     browser.press("Cluster");
     browser.press("Jobs");
     browser.press("Pause lifecycle");
-    browser.awaitText("Paused until you resume it or the server restarts.");
+    browser.awaitText("Paused until you resume it, also across restarts.");
     browser.press("Rate scrubbing");
     browser.type("dialog input", Keys.chord(Keys.CONTROL, "a"), "160", Keys.ENTER);
     browser.awaitText("160 MiB");

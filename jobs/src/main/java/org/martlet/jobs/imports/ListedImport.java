@@ -27,7 +27,7 @@ record ListedImport(RemoteImport of, ImportStatus seen) implements ListedJob {
         seen.hasEnded()
             ? new JobStatus.Controls(ended, ended)
             : new JobStatus.Controls(
-                JobStatus.Control.lasts("until you resume it, also across restarts"),
+                JobStatus.Control.UNTIL_RESUMED,
                 JobStatus.Control.lasts("until the import ends, also across restarts")));
   }
 

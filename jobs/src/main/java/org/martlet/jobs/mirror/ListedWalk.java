@@ -22,7 +22,7 @@ record ListedWalk(WalkStore store, Listed of, WalkStore.Purpose purpose, MirrorW
         seen.waiting().isPresent() ? seen.waitsFor() : "to " + seen.plan().mirror().target(),
         new Rate(seen.pace().bytesPerSecond(), seen.pace().objectsPerSecond(), null),
         new JobStatus.Controls(
-            JobStatus.Control.lasts("until you resume it, also across restarts"),
+            JobStatus.Control.UNTIL_RESUMED,
             JobStatus.Control.lasts("also for later walks, and across restarts")));
   }
 

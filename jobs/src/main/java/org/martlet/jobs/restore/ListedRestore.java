@@ -39,7 +39,7 @@ record ListedRestore(RestoreStore store, RestoreJob seen, Runnable wake) impleme
     return new JobStatus.Controls(
         seen.last().state() == Restore.State.CANCELLING
             ? JobStatus.Control.impossible("it is being cancelled")
-            : JobStatus.Control.lasts("until you resume it, also across restarts"),
+            : JobStatus.Control.UNTIL_RESUMED,
         JobStatus.Control.lasts("also for the next restores of this bucket"));
   }
 

@@ -2,19 +2,22 @@ package org.martlet.launcher.role;
 
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpHandler;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
-import org.martlet.common.http.ServerRequest;
+import org.martlet.common.job.JobStatus;
+import org.martlet.common.job.Rate;
 import org.martlet.common.protocol.BackendSignature;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.ReplicationReport;
 import org.martlet.control.cluster.LayoutPage;
 import org.martlet.control.cluster.RingPage;
 import org.martlet.control.jobs.JobsPage;
+import org.martlet.control.jobs.Steering;
 import org.martlet.replicator.sweep.HandoverCollector;
 
 /// The state and the control of a process's background work, in front of its services:
@@ -43,7 +46,6 @@ final class BackgroundPage {
   /// Background work starts after the services that it uses.
   void began(BackgroundService background) {
     service = background;
-    background.listed().forEach(jobs.list()::add);
   }
 
   /// Counts the requests of clients to the services behind this page.
@@ -66,10 +68,12 @@ final class BackgroundPage {
         return behind.handle(server);
       }
       try {
+        if (request.method().equals("POST")) {
+          signature.check(server);
+          return BlockingHandlers.on(jobs.threads(), signed -> steer(path)).handle(server);
+        }
         return CompletableFuture.completedFuture(
-            request.method().equals("POST")
-                ? steer(server, path)
-                : status(request, server.isAdmitted() || signature.isOn(server)));
+            status(request, server.isAdmitted() || signature.isOn(server)));
       } catch (Refused refused) {
         return CompletableFuture.completedFuture(refused.response());
       }
@@ -117,15 +121,22 @@ final class BackgroundPage {
     return background;
   }
 
-  private Response steer(ServerRequest server, String path) {
-    signature.check(server);
-    BackgroundService background = running();
-    switch (path.substring(STEERING.length())) {
-      case "pause" -> background.pause();
-      case "resume" -> background.resume();
-      case "pass" -> background.passNow();
-      default -> throw new Refused(404, "No such command; there are pause, resume and pass");
+  private Response steer(String path) throws InterruptedException {
+    try {
+      BackgroundService background = running();
+      switch (path.substring(STEERING.length())) {
+        case "pause" -> steerRepair(Steering.Act.PAUSE);
+        case "resume" -> steerRepair(Steering.Act.RESUME);
+        case "pass" -> background.passNow();
+        default -> throw new Refused(404, "No such command; there are pause, resume and pass");
+      }
+      return status(new Request("GET", ReplicationReport.PATH, new Headers(), Body.empty()), true);
+    } catch (Refused refused) {
+      return refused.response();
     }
-    return status(new Request("GET", ReplicationReport.PATH, new Headers(), Body.empty()), true);
+  }
+
+  private void steerRepair(Steering.Act act) throws InterruptedException {
+    jobs.list().steer(new Steering(act, JobStatus.REPLICATION, Rate.NONE));
   }
 }

@@ -49,7 +49,7 @@ import org.martlet.clusterclient.parts.PartHolds;
 import org.martlet.common.budget.Priority;
 import org.martlet.common.erasure.Codecs;
 import org.martlet.common.http.Endpoint;
-import org.martlet.common.job.ListedJob;
+import org.martlet.common.job.JobStatus;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
@@ -63,6 +63,7 @@ import org.martlet.common.tls.Trust;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.RingMoves;
 import org.martlet.control.device.DeviceWork;
+import org.martlet.control.jobs.JobList;
 import org.martlet.replicator.listing.HttpListingReplica;
 import org.martlet.replicator.listing.ListingExchange;
 import org.martlet.replicator.run.BackgroundShare;
@@ -169,6 +170,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
             new HttpRootServers(wire, space -> services.of(space).endpoint()),
             runtime.clock(),
             runtime.metrics().registry());
+    list(new ReplicationJob(replicator, budget), services, runtime.jobs().list());
     NodeStorage storage =
         new NodeStorage(() -> ProxyService.storageOfNode(encryption, cluster, runtime), budget);
     HorizonWatch horizon =
@@ -189,6 +191,7 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     if (services.containers() != null && services.accounts() != null) {
       wiring.followListings(services.containers(), services.accounts());
     }
+    ServiceLoops.listed(made, budget::isPaused).forEach(runtime.jobs().list()::add);
     horizon.start();
     return new BackgroundService(
         replicator,
@@ -197,6 +200,12 @@ final class BackgroundService implements AutoCloseable, RingMoves {
         budget,
         storage,
         services);
+  }
+
+  /// `martlet repair` does not reach a separate container server, so that has a pause of its own.
+  private static void list(ReplicationJob repair, Services services, JobList jobs) {
+    jobs.add(repair, JobStatus.REPLICATION + (services.objects() == null ? "-of-listings" : ""));
+    jobs.add(repair::reconstruction);
   }
 
   /// Builds the parts of the replicator.
@@ -539,23 +548,6 @@ final class BackgroundService implements AutoCloseable, RingMoves {
     budget.set(
         config.replication().bytesPerSecond().bytes(), config.replication().requestsPerSecond());
     betweenRegions.set(config.replication().bytesBetweenRegions().bytes(), 0);
-  }
-
-  void pause() {
-    replicator.pause();
-  }
-
-  void resume() {
-    replicator.resume();
-  }
-
-  /// All of it, for the operators' list.
-  List<ListedJob> listed() {
-    ReplicationJob replication = new ReplicationJob(replicator, budget);
-    List<ListedJob> all = new ArrayList<>(services.listed(budget::isPaused));
-    all.add(replication);
-    all.add(replication::reconstruction);
-    return all;
   }
 
   /// The state of all services except replication.

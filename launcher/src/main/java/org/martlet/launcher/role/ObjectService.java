@@ -135,6 +135,7 @@ final class ObjectService implements AutoCloseable {
         witnesses.before(background.before(devices.before(bench.before(recon.before(service)))));
     @Nullable HttpServer http = null;
     try {
+      runtime.jobs().list().add(server.scrubbing());
       watch.recall();
       watch.openAll();
       http =
@@ -153,7 +154,6 @@ final class ObjectService implements AutoCloseable {
           LocalServer.of(config.http(), http.port(), watch, here).with(server.devices()::queues);
       runtime.reach(local.endpoint(), http, addressee);
       cluster.place().add(at -> here.isKnownHere(at) || at.equals(local.endpoint()));
-      runtime.jobs().list().add(server.scrubbing());
       return new ObjectService(http, server, local, logs);
     } catch (IOException | RuntimeException e) {
       if (http != null) {

@@ -24,7 +24,7 @@ record ReplicationJob(Replicator replicator, Budget budget) implements ListedJob
   private static final JobStatus.Controls CONTROLS =
       new JobStatus.Controls(
           Control.lasts(
-              Control.UNTIL_RESTART.text() + "; all services but scrubbing wait meanwhile"),
+              Control.UNTIL_RESUMED.text() + "; all services but scrubbing wait meanwhile"),
           Control.lasts("on each server, until it restarts or its file changes"));
 
   private static final JobStatus.Controls OF_RECONSTRUCTION =

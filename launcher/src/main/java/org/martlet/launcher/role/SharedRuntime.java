@@ -55,6 +55,7 @@ import org.martlet.control.health.PeersPage;
 import org.martlet.control.health.Reach;
 import org.martlet.control.jobs.JobList;
 import org.martlet.control.jobs.JobsPage;
+import org.martlet.control.jobs.StoredPauses;
 import org.martlet.control.log.LogPage;
 import org.martlet.control.log.ProcessLog;
 import org.martlet.control.log.StorageAccessLog;
@@ -152,7 +153,8 @@ public final class SharedRuntime implements AutoCloseable {
     Executor waiting = Thread.ofVirtual().name("jobs")::start;
     this.jobs =
         new JobsPage(
-            new JobList(metrics.registry(), clock, waiting),
+            new JobList(
+                metrics.registry(), clock, waiting, new StoredPauses(cluster.ringDirectory())),
             instance.id(),
             cluster.signature(clock),
             waiting);

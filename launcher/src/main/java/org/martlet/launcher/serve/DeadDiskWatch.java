@@ -39,6 +39,7 @@ public final class DeadDiskWatch implements MachineService {
             Ticker.systemTicker(),
             context.runtime().audit(),
             movers);
+    context.runtime().jobs().list().add(disks);
     Chore looks =
         context
             .runtime()
@@ -54,6 +55,5 @@ public final class DeadDiskWatch implements MachineService {
                   looks.abort();
                   movers.shutdownNow();
                 });
-    context.runtime().jobs().list().add(disks);
   }
 }

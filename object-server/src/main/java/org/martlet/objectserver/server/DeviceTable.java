@@ -44,6 +44,7 @@ public final class DeviceTable {
   private final Map<String, Device> devices = new ConcurrentSkipListMap<>();
   private final Map<String, Unopened> unopened = new ConcurrentSkipListMap<>();
   private volatile boolean isStopping;
+  private volatile boolean isScrubbingPaused;
 
   DeviceTable(
       RequestLimits limits,
@@ -68,7 +69,20 @@ public final class DeviceTable {
     meters.register(device);
     inspections.add(name);
     outbox.attach(new OutboxDevice(name, store, device.lane()));
-    devices.put(name, device);
+    synchronized (this) {
+      store.scrubber().setPaused(isScrubbingPaused);
+      devices.put(name, device);
+    }
+  }
+
+  /// Applies to the open devices, and to those that are opened later.
+  synchronized void setScrubbingPaused(boolean isPaused) {
+    isScrubbingPaused = isPaused;
+    devices.values().forEach(device -> device.store().scrubber().setPaused(isPaused));
+  }
+
+  boolean isScrubbingPaused() {
+    return isScrubbingPaused;
   }
 
   /// Notes a device that is not open: its requests get 507, and operators see the reason.

@@ -183,7 +183,7 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
   }
 
   public ListedJob scrubbing() {
-    return new ScrubbingJob(devices.opened());
+    return new ScrubbingJob(devices);
   }
 
   private ReplicationHandler replication(

@@ -1,6 +1,5 @@
 package org.martlet.objectserver.server;
 
-import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,13 +13,13 @@ import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.Scrubber;
 
 /// The scrubbing of a server's open devices, in the operators' list.
-record ScrubbingJob(Iterable<Device> devices) implements ListedJob {
+record ScrubbingJob(DeviceTable devices) implements ListedJob {
   private static final JobStatus.Controls CONTROLS =
       new JobStatus.Controls(
-          Control.UNTIL_RESTART, Control.lasts("on each open device, until its server restarts"));
+          Control.UNTIL_RESUMED, Control.lasts("on each open device, until its server restarts"));
 
   private Stream<DeviceStore> stores() {
-    return Streams.stream(devices).map(Device::store);
+    return devices.opened().stream().map(Device::store);
   }
 
   private Stream<Scrubber> scrubbers() {
@@ -34,7 +33,7 @@ record ScrubbingJob(Iterable<Device> devices) implements ListedJob {
     State state = running > 0 ? State.RUNNING : State.IDLE;
     return new JobStatus(
         "scrubbing",
-        all.stream().anyMatch(Scrubber::isPaused) ? State.PAUSED : state,
+        devices.isScrubbingPaused() ? State.PAUSED : state,
         new JobStatus.Figures(
             JobStatus.Figures.BYTES,
             stores().mapToLong(store -> store.auditReport().progress().verifiedBytes()).sum(),
@@ -48,12 +47,12 @@ record ScrubbingJob(Iterable<Device> devices) implements ListedJob {
 
   @Override
   public void pause() {
-    scrubbers().forEach(scrubber -> scrubber.setPaused(true));
+    devices.setScrubbingPaused(true);
   }
 
   @Override
   public void resume() {
-    scrubbers().forEach(scrubber -> scrubber.setPaused(false));
+    devices.setScrubbingPaused(false);
   }
 
   @Override

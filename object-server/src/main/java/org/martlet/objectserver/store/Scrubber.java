@@ -7,8 +7,6 @@ public interface Scrubber {
   /// A paused pass ends at once, and later goes on behind the last volume or blob that it finished.
   void setPaused(boolean paused);
 
-  boolean isPaused();
-
   boolean isRunning();
 
   /// @param bytesPerSecond 0 for no limit

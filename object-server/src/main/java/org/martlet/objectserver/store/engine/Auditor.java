@@ -403,11 +403,6 @@ final class Auditor implements Scrubber {
   }
 
   @Override
-  public boolean isPaused() {
-    return isPaused;
-  }
-
-  @Override
   public boolean isRunning() {
     return isRunning;
   }
