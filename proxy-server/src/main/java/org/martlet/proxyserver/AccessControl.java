@@ -110,9 +110,8 @@ record AccessControl(
     sessions.federation().change(config.identity());
     Set<String> before = users().configuredGroups().keySet();
     users().change(new TempAuth(config.tempAuth(), stored.users(), secret, clock));
-    stored
-        .removed()
-        .rememberConfigured(Sets.difference(before, users().configuredGroups().keySet()));
+    Set<String> gone = Sets.difference(before, users().configuredGroups().keySet());
+    stored.removed().rememberConfigured(gone);
   }
 
   /// Answers at the log-in URL of Swift's API.

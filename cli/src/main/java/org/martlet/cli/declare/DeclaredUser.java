@@ -10,6 +10,9 @@ import org.martlet.cli.user.UserApi.Refused;
 import org.martlet.common.config.ConfigTable;
 import org.martlet.common.config.Secret;
 import org.martlet.proxyserver.auth.api.KeyRequests.KeyInfo;
+import org.martlet.proxyserver.auth.api.UserRequests;
+import org.martlet.proxyserver.auth.api.UserRequests.Name;
+import org.martlet.proxyserver.auth.api.UserRequests.NewGroups;
 import org.martlet.proxyserver.auth.api.UserRequests.NewUser;
 import org.martlet.proxyserver.auth.api.UserRequests.User;
 import org.martlet.proxyserver.auth.users.StoredUser;
@@ -148,7 +151,7 @@ record DeclaredUser(
 
   private void addCreation(Plan plan, List<String> groups) throws Refused {
     boolean isSameUser = keepAccessKeys || !plan.api().keys(login).isEmpty();
-    plan.api().checkName(login, groups, isSameUser);
+    plan.api().call(UserRequests.CHECK_NAME, new Name(login), new NewGroups(isSameUser, groups));
     NewUser wanted =
         new NewUser(login, groups, key.map(Secret::reveal), disabled.orElse(false), isSameUser);
     List<String> words = new ArrayList<>(groups);

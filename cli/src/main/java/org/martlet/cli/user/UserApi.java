@@ -281,11 +281,6 @@ public final class UserApi implements AutoCloseable {
     return call(UserRequests.CREATE, None.NONE, user);
   }
 
-  /// Refuses a name that [#createUser] would refuse.
-  public void checkName(String login, List<String> groups, boolean keepAccessKeys) throws Refused {
-    call(UserRequests.CHECK_NAME, user(login), new NewGroups(keepAccessKeys, groups));
-  }
-
   /// @param keepAccessKeys whether the user's access keys may get the rights of new groups
   public User changeGroups(String login, List<String> groups, boolean keepAccessKeys)
       throws Refused {

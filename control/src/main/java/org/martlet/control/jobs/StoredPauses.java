@@ -25,7 +25,8 @@ public record StoredPauses(Path directory) {
   ///
   /// @throws Refused 507 with a text for the operator
   void set(String name, boolean isPaused) throws InterruptedException {
-    FutureTask<Path> change = new FutureTask<>(() -> change(file(name), isPaused));
+    FutureTask<?> change =
+        new FutureTask<>(() -> isPaused ? create(name) : Files.deleteIfExists(file(name)));
     Thread.ofPlatform().daemon().name("pauses").start(change);
     try {
       change.get();
@@ -37,12 +38,8 @@ public record StoredPauses(Path directory) {
     }
   }
 
-  private static Path change(Path file, boolean isPaused) throws IOException {
-    if (isPaused) {
-      AtomicFile.write(file, empty -> {});
-    } else {
-      Files.deleteIfExists(file);
-    }
-    return file;
+  private boolean create(String name) throws IOException {
+    AtomicFile.write(file(name), empty -> {});
+    return true;
   }
 }

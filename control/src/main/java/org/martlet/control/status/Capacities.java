@@ -143,10 +143,9 @@ final class Capacities {
       if (found == null || disk == null) {
         known = false;
       } else {
+        String name = found.node() + "/" + found.device();
         Share share =
-            shares.computeIfAbsent(
-                SharedFileSystems.fileSystem(found),
-                first -> new Share(found.node() + "/" + found.device()));
+            shares.computeIfAbsent(SharedFileSystems.fileSystem(found), _ -> new Share(name));
         share.parts += held;
         share.free = Math.clamp(disk.freeBytes() - reserves.applyAsLong(device), 0, share.free);
       }

@@ -22,13 +22,9 @@ record ScrubbingJob(DeviceTable devices) implements ListedJob {
     return devices.opened().stream().map(Device::store);
   }
 
-  private Stream<Scrubber> scrubbers() {
-    return stores().map(DeviceStore::scrubber);
-  }
-
   @Override
   public JobStatus status() {
-    List<Scrubber> all = scrubbers().toList();
+    List<Scrubber> all = stores().map(DeviceStore::scrubber).toList();
     long running = all.stream().filter(Scrubber::isRunning).count();
     State state = running > 0 ? State.RUNNING : State.IDLE;
     return new JobStatus(
@@ -57,6 +53,6 @@ record ScrubbingJob(DeviceTable devices) implements ListedJob {
 
   @Override
   public void limit(Rate rate) {
-    scrubbers().forEach(one -> one.limit(Objects.requireNonNull(rate.bytesPerSecond())));
+    stores().forEach(one -> one.scrubber().limit(Objects.requireNonNull(rate.bytesPerSecond())));
   }
 }

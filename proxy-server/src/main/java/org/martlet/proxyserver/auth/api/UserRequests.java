@@ -296,16 +296,12 @@ public record UserRequests(UserAdministration users, ManagerRights rights, Reloa
   }
 
   private None checkName(AdminCall<Name, NewGroups> call) throws IOException, InterruptedException {
+    String login = call.parameters().user;
     NewGroups asked = call.body();
     users.checkCreation(
         Calls.manager(call),
         new UserAdministration.Wanted(
-            call.parameters().user,
-            asked.groups,
-            Optional.empty(),
-            false,
-            asked.keepAccessKeys,
-            Labels.NONE));
+            login, asked.groups, Optional.empty(), false, asked.keepAccessKeys, Labels.NONE));
     return None.NONE;
   }
 

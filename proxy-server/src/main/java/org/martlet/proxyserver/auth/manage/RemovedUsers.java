@@ -101,10 +101,8 @@ public final class RemovedUsers {
 
   /// Whether a user has left a configuration, and nobody has removed the user since.
   boolean wasConfigured(String login) throws InterruptedException {
-    return marks
-        .read(PercentCoding.encode(login))
-        .filter(mark -> OF_FILE.equals(new String(mark, UTF_8)))
-        .isPresent();
+    byte[] mark = marks.read(PercentCoding.encode(login)).orElse(new byte[0]);
+    return OF_FILE.equals(new String(mark, UTF_8));
   }
 
   /// @throws ApiException 409 if anything is granted to the name
