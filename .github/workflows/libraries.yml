@@ -22,13 +22,13 @@ jobs:
       - uses: ./.github/actions/build-tools
       - name: Write the bill of materials
         run: ./martlet notices target/notices
-      # Advisories know the console's libraries by their names in npm, not by those of their jars.
+      # Advisories know the console's libraries by their names in npm, not by those of their jars. The bill has Preact by that name.
       - name: Resolve the console's libraries
         run: |
-          jq '{dependencies: [.components[] | select(.group // "" | test("webjars|mvnpm")) | {(.name): .version}] | add}' \
+          jq '{dependencies: [.components[] | select(.group // "" | test("mvnpm")) | {(.name): .version}] | add}' \
             target/notices/martlet.cdx.json >target/notices/package.json
           npm install --prefix target/notices --package-lock-only --ignore-scripts
-      - uses: google/osv-scanner-action/osv-scanner-action@v2.6.0
+      - uses: google/osv-scanner-action/osv-scanner-action@v2.8.1
         with:
           scan-args: |-
             --lockfile=target/notices/martlet.cdx.json
