@@ -11,7 +11,10 @@ import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.http.Headers;
+import org.martlet.common.json.Golden;
+import org.martlet.common.json.Json;
 import org.martlet.common.model.Timestamp;
+import tools.jackson.core.type.TypeReference;
 
 class FenceTest {
   private static final Fence FIRST = Fence.parse("6,2,4");
@@ -40,11 +43,12 @@ class FenceTest {
   @Test
   void itsStoredFieldsKeepTheirMeaning() {
     Map<String, String> ofAll =
-        Map.of(
-            "X-Backend-Fence", "0000000008.00000,0000000006.00000",
-            "X-Backend-Fence-Missed", "0000000006.00000");
+        Json.MAPPER.readValue(Golden.text("fence-missed"), new TypeReference<>() {});
     assertThat(next(6).fields()).isEqualTo(ofAll);
     assertThat(Fence.in(ofAll::get)).contains(next(6));
+    Fence stored = Fence.in(ofAll::get).orElseThrow();
+    assertThat(excluded(stored).filter(second -> stored.mayHaveMissed(at(second))))
+        .containsExactly(1, 2, 3, 4, 5);
     assertThat(Fence.in(Map.of("X-Backend-Fence", "6,2,4")::get).map(Fence::missedAt))
         .contains(at(6));
   }

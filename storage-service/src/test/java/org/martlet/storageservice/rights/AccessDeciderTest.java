@@ -1,9 +1,13 @@
 package org.martlet.storageservice.rights;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.io.Resources;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
@@ -80,6 +85,37 @@ class AccessDeciderTest {
         with(policy("Deny", "*", "\"StringEquals\": {\"%s\": \"%s\"}".formatted(key, value)));
     assertThat(rule(GUEST, READING, bucket)).isEqualTo(Rule.POLICY_DENIES);
     assertThat(rule(Senders.user("test2:tester3"), READING, bucket)).isEqualTo(Rule.NOTHING);
+  }
+
+  @Test
+  void storedGrantsOfS3OpenTheListingButNoObject() throws IOException {
+    List<String> golden =
+        Resources.readLines(Resources.getResource("golden/s3-grants-1.txt"), UTF_8);
+    assertThat(golden.stream().map(this::rightsOfReaders))
+        .containsExactly(
+            List.of("anonymous lists", "guest lists", "other lists"),
+            List.of("guest lists", "other lists"),
+            List.of("guest lists"));
+
+    ContainerInfo writable = ContainerInfo.of(Headers.of("X-Container-Write", golden.getLast()));
+    assertThat(rule(GUEST, Effect.of(Action.PUT_OBJECT, OBJECT), writable)).isEqualTo(Rule.ACL);
+    assertThat(rule(GUEST, Effect.of(Action.DELETE_OBJECT, OBJECT), writable)).isEqualTo(Rule.ACL);
+  }
+
+  private List<String> rightsOfReaders(String acl) {
+    ContainerInfo bucket = ContainerInfo.of(Headers.of("X-Container-Read", acl));
+    Principal[] senders = {null, GUEST, Senders.user("test2:other")};
+    String[] names = {"anonymous", "guest", "other"};
+    List<String> rights = new ArrayList<>();
+    for (int i = 0; i < senders.length; i++) {
+      if (rule(senders[i], Effect.of(Action.LIST_BUCKET, BUCKET), bucket) != Rule.NOTHING) {
+        rights.add(names[i] + " lists");
+      }
+      if (rule(senders[i], READING, bucket) != Rule.NOTHING) {
+        rights.add(names[i] + " reads");
+      }
+    }
+    return rights;
   }
 
   @Test
