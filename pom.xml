@@ -62,8 +62,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus.version>10.11.2</nimbus.version>
     <unboundid.version>7.0.7</unboundid.version>
-    <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and there is no WebJar of a later release. Also in ConsoleSite. -->
-    <preact.version>10.26.4</preact.version>
+    <!-- Also in ConsoleSite. -->
     <htm.version>3.1.1</htm.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -349,11 +348,6 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>preact</artifactId>
-        <version>${preact.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mvnpm</groupId>

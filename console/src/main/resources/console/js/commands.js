@@ -1,5 +1,5 @@
 // Actions on files, with their questions.
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { html } from './html.js';
 import { ask, inWords, pathOf, Refusal, shareLink } from './api.js';
 import { copy, copyFolder, isMarker, move, moveAll, planMove, versionPath, versionsBelow } from './changes.js';
@@ -92,7 +92,8 @@ async function transferFolder(context, row, moves, title, name) {
 // Shows how far the work is. The answer has its `result` or its `fault`.
 function Transfer({ close, title, done, work }) {
   const [files, setFiles] = useState(0), [stop] = useState(() => new AbortController());
-  useEffect(() => { work(setFiles, stop.signal).then(result => close({ result }), fault => close({ fault })); return () => stop.abort(); }, []);
+  // The cleanup of useEffect would stop the work only after the next paint.
+  useLayoutEffect(() => { work(setFiles, stop.signal).then(result => close({ result }), fault => close({ fault })); return () => stop.abort(); }, []);
   return html`<${Dialog} title=${title} close=${() => stop.abort()}><p aria-live="polite">${count(files, 'file')} ${done}</p>
     <div class="end"><button type="button" onClick=${() => stop.abort()}>Stop</button></div></${Dialog}>`;
 }

@@ -1,5 +1,5 @@
 // Deletes files and folders: after some seconds in which Undo is possible, in seven days, or at once.
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { html } from './html.js';
 import { ask, pathOf } from './api.js';
 import { below, remove, removeNames, setDates } from './changes.js';
@@ -111,7 +111,8 @@ function Running({ close, title, total, work }) {
     setWrong('');
     work(setDone, stop.signal).then(() => close(true), fault => fault.name === 'AbortError' || setWrong(fault.message));
   };
-  useEffect(() => { start(); return () => stop.abort(); }, []);
+  // The cleanup of useEffect would stop the work only after the next paint.
+  useLayoutEffect(() => { start(); return () => stop.abort(); }, []);
   return html`<${Dialog} title=${title} close=${() => close(false)}>
     <progress max=${total} value=${done} aria-label=${title}></progress><p>${done.toLocaleString()} of ${count(total, 'file')}</p>
     <p class="wrong" role="alert">${wrong}</p>

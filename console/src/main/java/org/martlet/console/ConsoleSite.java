@@ -24,14 +24,17 @@ import org.martlet.common.model.Sha256;
 ///
 /// - Threads: any.
 final class ConsoleSite {
-  private static final String PREACT = "/META-INF/resources/webjars/preact/10.26.4/";
+  /// Maven Central has no current release of Preact, and the build must not need npm. So this folder
+  /// has unchanged files of the npm package, which `console/check` compares and refreshes.
+  private static final String PREACT = "/third-party/preact/";
+
   private static final String HTM = "/META-INF/resources/_static/htm/3.1.1/";
 
   /// The files from libraries; all others are in `console/`.
   static final Map<String, String> LIBRARIES =
       Map.of(
-          "lib/preact.js", PREACT + "dist/preact.module.js",
-          "lib/hooks.js", PREACT + "hooks/dist/hooks.module.js",
+          "lib/preact.js", PREACT + "preact.mjs",
+          "lib/hooks.js", PREACT + "hooks.mjs",
           "lib/htm.js", HTM + "dist/htm.module.js");
 
   private static final Map<String, String> TYPES =

@@ -65,8 +65,10 @@ class PackagesIT {
     run(check, machine.resolve("usr/share/martlet/lib"), documents);
     assertThat(Files.readString(documents.resolve("copyright")))
         .contains("Eclipse Public License", "Irmen de Jong", "Zstandard", "The Netty Project")
-        .contains("SIL OPEN FONT LICENSE", "Legion of the Bouncy Castle", "Apache License");
-    assertThat(Files.readString(documents.resolve("martlet.cdx.json"))).contains("openjdk@25");
+        .contains("SIL OPEN FONT LICENSE", "Legion of the Bouncy Castle", "Apache License")
+        .contains("2015-present Jason Miller");
+    assertThat(Files.readString(documents.resolve("martlet.cdx.json")))
+        .contains("openjdk@25", "pkg:npm/preact@");
 
     Files.createFile(unpacked.resolve("lib/stray-1.0.jar"));
     assertThat(

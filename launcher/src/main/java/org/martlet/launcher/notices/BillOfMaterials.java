@@ -1,5 +1,7 @@
 package org.martlet.launcher.notices;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.net.URL;
@@ -9,11 +11,13 @@ import java.util.regex.Pattern;
 import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The CycloneDX document that Maven has put into the launcher's jar.
 final class BillOfMaterials {
   private static final Pattern CLASSIFIER = Pattern.compile("classifier=([\\w-]+)");
+  private static final String PREACT_VERSION = "third-party/preact/VERSION";
 
   /// @param jar the name of its file
   /// @param licences SPDX identifiers, or else the names in its POM
@@ -21,7 +25,7 @@ final class BillOfMaterials {
 
   private final ObjectNode document;
 
-  private BillOfMaterials(ObjectNode document) {
+  BillOfMaterials(ObjectNode document) {
     this.document = document;
   }
 
@@ -66,11 +70,23 @@ final class BillOfMaterials {
         .asString(licence.path("name").asString(choice.path("expression").asString("")));
   }
 
-  /// The document with one more component: the Java runtime, of which Maven knows nothing.
-  String withRuntime(String vendor, String version) {
+  /// The document with the components of which Maven knows nothing: the copy of Preact in the
+  /// console's jar, and the Java runtime of this vendor and version.
+  String complete(String vendor, String version) throws IOException {
     ObjectNode whole = document.deepCopy();
-    whole
-        .withArrayProperty("components")
+    ArrayNode components = whole.withArrayProperty("components");
+    String preact = Resources.toString(Resources.getResource(PREACT_VERSION), UTF_8).strip();
+    components
+        .addObject()
+        .put("type", "library")
+        .put("bom-ref", "preact")
+        .put("name", "preact")
+        .put("version", preact)
+        .put("purl", "pkg:npm/preact@" + preact)
+        .putArray("licenses")
+        .addObject()
+        .put("expression", "MIT");
+    components
         .addObject()
         .put("type", "platform")
         .put("bom-ref", "java-runtime")

@@ -35,7 +35,8 @@ final class Notices {
 
       Martlet is under the Apache License 2.0, whose text is in the file LICENSE. It comes with the
       jars that are listed below. Their licence texts and notices follow the list. The tarball and
-      the Debian package leave out parts of some jars that Martlet does not use.
+      the Debian package leave out parts of some jars that Martlet does not use. The jar of the
+      console contains Preact, which Jason Miller has published under the MIT License.
 
       Packages and images also contain a Java runtime, which is under the GNU General Public License
       2.0 with the Classpath Exception. Its licences are in its directory "legal", and its file

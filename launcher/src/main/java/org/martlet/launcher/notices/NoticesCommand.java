@@ -29,7 +29,7 @@ public final class NoticesCommand implements Callable<Integer> {
     Files.writeString(directory.resolve("THIRD-PARTY-NOTICES.txt"), notices);
     Files.writeString(
         directory.resolve("martlet.cdx.json"),
-        bill.withRuntime(System.getProperty("java.vendor"), Runtime.version().toString()));
+        bill.complete(System.getProperty("java.vendor"), Runtime.version().toString()));
     return 0;
   }
 }

@@ -12,8 +12,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.martlet.common.json.Json;
 import org.martlet.control.operator.UserMistake;
 import org.martlet.launcher.notices.BillOfMaterials.Library;
+import tools.jackson.databind.JsonNode;
 
 class NoticesTest {
   @TempDir Path jars;
@@ -48,6 +50,14 @@ class NoticesTest {
     assertThatThrownBy(() -> Notices.text(libraries, jars))
         .isInstanceOf(UserMistake.class)
         .hasMessageEndingWith("remove them: a-1.jar");
+  }
+
+  @Test
+  void theBillNamesTheCopyOfPreactAsAdvisoriesDo() throws IOException {
+    JsonNode tools = Json.MAPPER.readTree(Path.of("../console/package.json"));
+    String bill = new BillOfMaterials(Json.MAPPER.createObjectNode()).complete("some", "25");
+    assertThat(Json.MAPPER.readTree(bill).findValuesAsString("purl"))
+        .contains("pkg:npm/preact@" + tools.at("/devDependencies/preact").asString());
   }
 
   private Library library(String group, String jar, String licence, String... entries)
