@@ -23,7 +23,8 @@ record LateFolders(List<Path> disks) implements MachineService {
 
   /// The directories of a device: `docs/internals/disk-format.md`.
   private static final Pattern OWN =
-      Pattern.compile("(volumes|blobs|summaries|index|quarantine|unreferenced|listings)([.-].*)?");
+      Pattern.compile(
+          "(volumes|blobs|summaries|ballast|index|quarantine|unreferenced|listings)([.-].*)?");
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
