@@ -60,7 +60,7 @@
     <hash4j.version>0.32.0</hash4j.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <unboundid.version>7.0.7</unboundid.version>
     <!-- Also in ConsoleSite. -->
     <htm.version>3.1.1</htm.version>
