@@ -57,7 +57,7 @@ class UpgradeIT {
   private NodeCluster cluster;
 
   @Test
-  void encryptionBeginsWithFinalizeAndTheEarlierReleaseThenRefusesTheDisks() throws IOException {
+  void encryptionWorksAtOnceAndTheEarlierReleaseThenRefusesTheDisks() throws IOException {
     try (NodeCluster started = NodeCluster.startOf(old, 2, root, 3)) {
       cluster = started;
       KeyFile.create(root.resolve("proxy/keys"));
@@ -66,7 +66,7 @@ class UpgradeIT {
       must(201, client.put("/c/plain", BODY));
       must(201, client.put("/c/plain-dynamic", NOTHING, "X-Object-Manifest", "c/secret"));
       upgradeAllTogether();
-      encryptionBeginsWithFinalize();
+      encryptionWorksAtOnce();
       plainAndEncryptedObjectsAreReadTogether();
       anOldNodeRefusesItsDevice();
     }
@@ -80,11 +80,7 @@ class UpgradeIT {
       List<String> before = whatClientsSee();
       upgradeAllTogether();
       assertThat(whatClientsSee()).isEqualTo(before);
-      underLoad(
-          () -> {
-            assertThat(martlet("finalize")).contains("format 5");
-            addErasurePolicy();
-          });
+      underLoad(this::addErasurePolicy);
       roll("proxy");
       underLoad(
           () -> {
@@ -207,18 +203,12 @@ class UpgradeIT {
         .contains("3 of 3 fragments of its body are sound");
   }
 
-  private void encryptionBeginsWithFinalize() throws IOException {
+  private void encryptionWorksAtOnce() throws IOException {
     Files.writeString(
         root.resolve("proxy/proxy-server.toml"), ENCRYPTION, StandardOpenOption.APPEND);
     roll("proxy");
     SwiftClient client = cluster.client();
-    assertThat(must(501, client.put("/c/secret", BODY)))
-        .asString(UTF_8)
-        .contains("martlet finalize");
-    assertThat(martlet("finalize")).contains("format 5");
-    assertThat(martlet("status")).doesNotContain("martlet finalize");
-    Waiting.await(
-        "the proxy to ask again", () -> client.put("/c/small", new byte[1]).statusCode() != 501);
+    assertThat(martlet("finalize", "--check")).contains("format 5").doesNotContain("format 2");
     must(201, client.put("/c/secret", BODY, "X-Object-Meta-Color", "blue"));
     must(
         201,

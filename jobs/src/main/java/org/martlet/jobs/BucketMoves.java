@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.DoubleSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -52,30 +51,16 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   private final Revisits revisits;
   private final BodyNotes notes;
   private final Revisits noting;
-  private final Predicate<ObjectPath> isFinalized;
-  private volatile boolean takesNotes;
   private volatile Optional<Worker> worker = Optional.empty();
 
   /// @param own is opened only when it is needed, because the services that store objects need this
   ///     one in turn
-  /// @param isFinalized whether an object's devices have disk format 5, so that no release can
-  ///     return that would not read notes
-  public BucketMoves(
-      SmallObjects.Account own,
-      StoragePolicies policies,
-      Predicate<ObjectPath> isFinalized,
-      Timing clock) {
-    this(own, policies, isFinalized, clock, Runner.BEAT);
+  public BucketMoves(SmallObjects.Account own, StoragePolicies policies, Timing clock) {
+    this(own, policies, clock, Runner.BEAT);
   }
 
-  BucketMoves(
-      SmallObjects.Account own,
-      StoragePolicies policies,
-      Predicate<ObjectPath> isFinalized,
-      Timing clock,
-      Duration beat) {
+  BucketMoves(SmallObjects.Account own, StoragePolicies policies, Timing clock, Duration beat) {
     this.records = Suppliers.memoize(() -> own.open("jobs", Job.MAX_BYTES));
-    this.isFinalized = isFinalized;
     this.policies = policies;
     this.clock = clock;
     this.beat = beat;
@@ -173,16 +158,12 @@ public final class BucketMoves implements PolicyChanges, StoredJobs, AutoCloseab
   private void note(ObjectPath object, long since) throws InterruptedException {
     ObjectPath bucket = UploadNames.bucketOf(object);
     try {
-      if (takesNotes || isFinalized.test(object)) {
-        takesNotes = true;
-        notes.add(object, since);
-        revisits.ask(bucket, Job.Order.ONLY_NOTED, Job.Order.ONLY_NOTED);
-        return;
-      }
+      notes.add(object, since);
+      revisits.ask(bucket, Job.Order.ONLY_NOTED, Job.Order.ONLY_NOTED);
     } catch (RuntimeException e) {
       LOG.debug("cannot note that the body of {} is misplaced", object, e);
+      revisits.ask(bucket, since, since);
     }
-    revisits.ask(bucket, since, since);
   }
 
   /// It wakes no worker: the devices have only just been away, and more uploads will follow.

@@ -18,8 +18,7 @@ record MoveTask(Mover mover, StoragePolicies policies) implements Task {
       throws InterruptedException {
     Mover.Result result = mover.settle(entry.path(), entry.version(), budget);
     if (result == Mover.Result.DEVICES_AWAY) {
-      throw new Passes.Pause(
-          "Too few devices can take fragments, or they are not finalized. See 'martlet status'.");
+      throw new Passes.Pause("Too few devices can take fragments. See 'martlet status'.");
     }
     return result == Mover.Result.MOVED ? Progress.Amount.of(entry) : Progress.Amount.ZERO;
   }

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /// Brings each version of a [Catalog] to a [Task], pass by pass: from a position until the job is
 /// done, must wait, or others get their turn.
 ///
-/// A job waits while listings, the disk format or devices for fragments are lacking. Any other
-/// failure is counted after a few attempts, so that no object or tenant can hold up the rest.
+/// A job waits while listings or devices for fragments are lacking. Any other failure is counted
+/// after a few attempts, so that no object or tenant can hold up the rest.
 ///
 /// - Threads: one runs it; any may ask for the progress.
 final class Passes {
@@ -252,9 +252,6 @@ final class Passes {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
-        if (concernsAll(problem)) {
-          throw new Pause(bucket + ": " + inWords(problem));
-        }
         boolean isKnown =
             problem instanceof KeyFailure
                 && keyless.filter(last -> last.account().equals(bucket.account())).isPresent();
@@ -287,10 +284,6 @@ final class Passes {
     if (isTurnOver) {
       throw new Pause("");
     }
-  }
-
-  private static boolean concernsAll(RuntimeException problem) {
-    return problem instanceof Failure failure && failure.kind() == Failure.Kind.OLD_FORMAT;
   }
 
   private static boolean mayPass(RuntimeException problem) {

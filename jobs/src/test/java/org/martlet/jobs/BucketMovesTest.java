@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.http.Headers;
 import org.martlet.common.job.StoredJobs;
@@ -66,7 +66,6 @@ class BucketMovesTest {
   private final MemorySmallObjects notes = new MemorySmallObjects();
   private final List<BucketMoves> proxies = new ArrayList<>();
   private final BucketMoves node = process();
-  private volatile boolean isFinalized;
   private volatile Duration ahead = Duration.ZERO;
   private volatile Optional<Instant> stopped = Optional.empty();
 
@@ -119,7 +118,6 @@ class BucketMovesTest {
         new BucketMoves(
             (container, most) -> container.equals("jobs") ? own : notes,
             policies,
-            object -> isFinalized,
             Timing.of(() -> stopped.orElseGet(Instant::now).plus(ahead)),
             Duration.ofMillis(5)));
     return proxies.getLast();
@@ -165,10 +163,7 @@ class BucketMovesTest {
     assertThat(node.progress(BUCKET))
         .contains(
             new PolicyChanges.Status(
-                3,
-                2,
-                0,
-                "Too few devices can take fragments, or they are not finalized. See 'martlet status'."));
+                3, 2, 0, "Too few devices can take fragments. See 'martlet status'."));
 
     first.close();
     cluster.away = "";
@@ -218,8 +213,7 @@ class BucketMovesTest {
             throw Failure.unavailable("a fault of the test");
           }
         };
-    var classes =
-        new StorageClasses(ONE, new ObjectAccess(cache), (of, to) -> Optional.empty(), () -> true);
+    var classes = new StorageClasses(ONE, new ObjectAccess(cache), (of, to) -> Optional.empty());
     var storage = new BucketStorage(containers, ONE, classes, node);
 
     assertThatThrownBy(() -> storage.change(caller, BUCKET, ONE.byDefault()))
@@ -271,12 +265,14 @@ class BucketMovesTest {
   }
 
   @Test
-  void codesWhatWasLeftWithItsRecordWithoutAskingForOldOrSmallObjects() {
+  void aWalkCodesWhatWasLeftWithItsRecordWithoutAskingForOldOrSmallObjects() {
+    notes.isDown = true;
     own.isDown = true;
     node.misplaced(
         ObjectPath.object(".uploads_a", "b~parts-0", "big"), Timestamp.of(Instant.now()));
     Waiting.await("a failed attempt", () -> own.reads > 1);
     own.isDown = false;
+    notes.isDown = false;
     proxy();
 
     await(BUCKET, Job::isComplete);
@@ -287,7 +283,7 @@ class BucketMovesTest {
   @Test
   void asksForNoJobWhereNobodyWouldTakeIt() throws InterruptedException {
     try (BucketMoves moves =
-        new BucketMoves((container, most) -> own, ONE, object -> true, Timing.of(Instant::now))) {
+        new BucketMoves((container, most) -> own, ONE, Timing.of(Instant::now))) {
       moves.misplaced(ObjectPath.object("a", "b", "big"), Timestamp.of(Instant.now()));
     }
     assertThat(own.list("", "", 10)).isEmpty();
@@ -299,22 +295,20 @@ class BucketMovesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, 20, 104", "false, 200, 824", "true, 20, 1", "true, 200, 1"})
-  void fromFormat5OnADeferredBodyIsFoundByItsName(boolean finalized, int others, int rows) {
-    isFinalized = finalized;
+  @ValueSource(ints = {20, 200})
+  void aDeferredBodyIsFoundByItsName(int others) {
     IntStream.range(0, others).forEach(i -> cluster.stored.add("a/b/small-" + i));
     defer("big-late");
     proxy();
 
     await(BUCKET, Job::isComplete);
     assertThat(cluster.places).containsKey("a/b/big-late");
-    assertThat(cluster.rowsRead.get()).isBetween(rows, finalized ? rows : 2 * rows);
+    assertThat(cluster.rowsRead.get()).isOne();
     assertThat(notes.all).isEmpty();
   }
 
   @Test
   void aNoteOutlastsAJobThatComesBeforeTheCommit() throws Exception {
-    isFinalized = true;
     stopped = Optional.of(Instant.now());
     node.misplaced(ObjectPath.object("a", "b", "big-late"), Timestamp.of(Instant.now()));
     node.misplaced(ObjectPath.object("a", "b", "big-late"), Timestamp.of(Instant.now()));
@@ -332,7 +326,6 @@ class BucketMovesTest {
 
   @Test
   void aBodyThatCannotBeNotedIsFoundByAWalk() {
-    isFinalized = true;
     notes.isDown = true;
     defer("big-late");
     notes.isDown = false;
@@ -344,7 +337,6 @@ class BucketMovesTest {
 
   @Test
   void notesAreNotForgottenWhenAWalkTakesTheirJobsPlace() throws Exception {
-    isFinalized = true;
     node.misplaced(ObjectPath.object("a", "b", "ancient-big"), Timestamp.ZERO);
     node.of(BUCKET)
         .update(old -> Optional.of(Job.of(old.get().order().from(5000), Progress.START)));
@@ -357,7 +349,6 @@ class BucketMovesTest {
 
   @Test
   void aNotedBodyThatFailsKeepsItsNoteAndHoldsUpNoOther() throws Exception {
-    isFinalized = true;
     cluster.faults.put("a/b/big-bad", new Failure(Failure.Plain.INVALID));
     defer("big-bad");
     defer("big-good");
@@ -372,7 +363,6 @@ class BucketMovesTest {
 
   @Test
   void readsAndWritesItsGoldenNote() throws Exception {
-    isFinalized = true;
     stopped = Optional.of(Instant.ofEpochSecond(1798086400));
     node.misplaced(ObjectPath.object("AUTH_a", "b", "caf\u00e9/1"), Timestamp.of(stopped.get()));
 
@@ -411,11 +401,13 @@ class BucketMovesTest {
   }
 
   @Test
-  void aLateBodyMovesThoughItsProxyDiesWithTheCommit() throws Exception {
+  void aLateBodyWithoutANoteMovesThoughItsProxyDiesWithTheCommit() throws Exception {
     ObjectPath late = ObjectPath.object("a", "b", "big-late");
     stopped = Optional.of(Instant.now());
     BucketMoves dying = process();
+    notes.isDown = true;
     dying.misplaced(late, Timestamp.of(Instant.now()));
+    notes.isDown = false;
     dying.close();
     assertThat(node.progress(BUCKET)).as("stored before the commit").isPresent();
 
@@ -430,7 +422,8 @@ class BucketMovesTest {
   }
 
   @Test
-  void manyLateBodiesShareOneRequest() {
+  void manyLateBodiesShareOneRequestForAWalk() {
+    notes.isDown = true;
     stopped = Optional.of(Instant.now());
     node.misplaced(ObjectPath.object("a", "b", "first"), Timestamp.of(Instant.now()));
     long reads = own.reads;
@@ -475,10 +468,7 @@ class BucketMovesTest {
   @Test
   void aClusterWithOneReplicatedPolicyLooksForNoJobs() throws Exception {
     own.isDown = true;
-    assertThat(
-            new BucketMoves((container, most) -> own, ONE, object -> true, Timing.system())
-                .after(""))
-        .isEmpty();
+    assertThat(new BucketMoves((container, most) -> own, ONE, Timing.system()).after("")).isEmpty();
   }
 
   @Test

@@ -94,11 +94,10 @@ class EncryptionJobTest {
   }
 
   private EncryptionJob waitingAt(String object) throws InterruptedException {
-    cluster.faults.put(object, Failure.oldFormat());
+    cluster.faults.put(object, new Passes.Pause("devices are away"));
     EncryptionJob proxy = proxy();
     proxy.start(ALL);
-    Waiting.await("the wait", () -> job().progress().waiting().contains("finalize"));
-    assertThat(job().progress().waiting()).contains(object.substring(0, object.lastIndexOf('/')));
+    Waiting.await("the wait", () -> job().progress().waiting().contains("devices are away"));
     return proxy;
   }
 

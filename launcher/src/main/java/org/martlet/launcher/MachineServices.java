@@ -3,7 +3,6 @@ package org.martlet.launcher;
 import java.util.List;
 import org.martlet.launcher.serve.Admission;
 import org.martlet.launcher.serve.DeadDiskWatch;
-import org.martlet.launcher.serve.FormatEntry;
 import org.martlet.launcher.serve.MachineServer;
 import org.martlet.launcher.serve.MemberHealth;
 import org.martlet.launcher.serve.ProxyEntry;
@@ -14,12 +13,7 @@ public final class MachineServices {
 
   public static MachineServer server() {
     return new MachineServer(
-        List.of(
-            new Admission(),
-            new ProxyEntry(),
-            new MemberHealth(),
-            new DeadDiskWatch(),
-            new FormatEntry()),
+        List.of(new Admission(), new ProxyEntry(), new MemberHealth(), new DeadDiskWatch()),
         System.getenv());
   }
 }

@@ -157,7 +157,6 @@ final class SwiftApi {
                     constraints,
                     ContainerAcl::clean,
                     config.versionedWrites().allowVersionedWrites(),
-                    layers.versions()::canBeKept,
                     services.foreignIds()),
                 services.bucketStorage(moves)),
             services.containers(),

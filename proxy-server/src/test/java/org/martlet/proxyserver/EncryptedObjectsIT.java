@@ -435,14 +435,13 @@ class EncryptedObjectsIT {
   }
 
   @Test
-  void encryptedDisksStandInUntilTheClusterIsFinalized() throws Exception {
+  void encryptedDisksStandInUntilTheClusterHasAMasterKey() throws Exception {
     String disks = "[s3]\nencrypted_disks = true";
-    try (ProxyFixture before = withKeys("keys", disks)) {
-      before.storage.forEach(server -> server.format = 2);
+    try (ProxyFixture before = new ProxyFixture(disks)) {
       S3Asker tester = tester(before);
       tester.ask("PUT", "/old", "");
       expect(200, "\"encrypted_disks\"", before.ask("GET", "/info", ""));
-      expect(501, "finalize", tester.ask("PUT", "/old?encryption", document("aws:kms", "")));
+      expect(501, "SSE-KMS", tester.ask("PUT", "/old?encryption", document("aws:kms", "")));
       expect(200, "", tester.ask("PUT", "/old?encryption", document("AES256", "")));
       shows(Mode.S3, tester.ask("PUT", "/old/a", TEXT, SSE, "AES256"));
       assertThat(isClear(before, "/old/a")).isTrue();

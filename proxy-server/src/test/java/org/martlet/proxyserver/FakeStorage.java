@@ -23,7 +23,6 @@ import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.recon.AccountsPage;
-import org.martlet.common.recon.DeviceFormat;
 
 /// One storage server in memory: accounts, containers and objects as a proxy expects them, no
 /// clocks, no ranges.
@@ -54,9 +53,6 @@ final class FakeStorage implements HttpHandler {
   volatile Function<String, CompletableFuture<?>> delay =
       path -> CompletableFuture.completedFuture(null);
 
-  /// The disk format that its device reports.
-  volatile int format = 3;
-
   volatile boolean refusesDeletions;
 
   record Stored(Headers headers, byte[] body) {}
@@ -74,9 +70,6 @@ final class FakeStorage implements HttpHandler {
   }
 
   private CompletableFuture<Response> answer(Request request) {
-    if (request.rawPath().endsWith("/replication/format")) {
-      return CompletableFuture.completedFuture(Response.json(new DeviceFormat(format, format)));
-    }
     if (request.rawPath().endsWith(AccountsPage.PATH)) {
       return CompletableFuture.completedFuture(Response.json(accounts(request)));
     }

@@ -218,8 +218,7 @@ public record ObjectLayers(
 
   private static StorageClasses classes(Coding coding) {
     BodyPolicies bodies = coding.policies();
-    return new StorageClasses(
-        bodies.policies(), bodies.access(), coding::refusal, coding::isFinalized);
+    return new StorageClasses(bodies.policies(), bodies.access(), coding::refusal);
   }
 
   /// The same layers, with those that enforce quotas and admit storage classes.

@@ -233,7 +233,7 @@ final class VersionedWrites extends ObjectLayer {
       return failure;
     }
     return switch (failure.kind()) {
-      case INVALID, DENIED, MISSING, GONE, CONFLICT, CONDITION, TOO_LARGE, OVER_QUOTA, OLD_FORMAT ->
+      case INVALID, DENIED, MISSING, GONE, CONFLICT, CONDITION, TOO_LARGE, OVER_QUOTA ->
           Archive.unusable();
       case WRONG_DIGEST, CLIENT_TOO_SLOW, CLIENT_GONE, UNAVAILABLE, RIVAL ->
           Failure.unavailable("a version was not copied to or from the archive", failure);

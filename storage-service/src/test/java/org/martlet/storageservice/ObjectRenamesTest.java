@@ -92,7 +92,7 @@ class ObjectRenamesTest {
     Containers containers = new Containers(servers, accounts, cache, policies, AccountLimits.NONE);
     containers.put(caller, ObjectPath.container("a", "c"), new Headers(), Optional.empty());
     ObjectAccess access = new ObjectAccess(cache);
-    var classes = new StorageClasses(policies, access, (of, to) -> Optional.empty(), () -> true);
+    var classes = new StorageClasses(policies, access, (of, to) -> Optional.empty());
     renames = new ObjectRenames(new Interrupted(), new Interrupted(), access, containers, classes);
     memory.keep(FROM, "text");
     set(FROM, BackendHeaders.DATA_TIMESTAMP, Timestamp.ofTicks(5));

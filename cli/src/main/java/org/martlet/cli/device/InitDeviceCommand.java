@@ -37,11 +37,10 @@ public final class InitDeviceCommand extends DirectoriesCommand {
   public Integer call() {
     Logging.quiet();
     String cluster = ServerFiles.clusterId(clusterFile());
-    int format = ServerFiles.deviceFormat(clusterFile());
-    return forEach(directory -> initialise(directory, cluster, format));
+    return forEach(directory -> initialise(directory, cluster));
   }
 
-  private String initialise(Path directory, String cluster, int format) throws IOException {
+  private String initialise(Path directory, String cluster) throws IOException {
     if (!Files.isDirectory(directory)) {
       throw new DeviceRefused(directory + " is not a directory");
     }
@@ -57,8 +56,7 @@ public final class InitDeviceCommand extends DirectoriesCommand {
       DeviceIdentity known = DeviceIdentity.read(disk, directory, cluster);
       return " is already device " + known.device();
     }
-    DeviceIdentity made =
-        DeviceIdentity.create(disk, directory, cluster, UUID.randomUUID(), format);
+    DeviceIdentity made = DeviceIdentity.create(disk, directory, cluster, UUID.randomUUID());
     return " is now device " + made.device();
   }
 }

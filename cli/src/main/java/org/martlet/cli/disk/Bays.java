@@ -5,11 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.martlet.common.device.DeviceIdentity;
-import org.martlet.common.disk.RealDisk;
 import org.martlet.common.http.Endpoint;
-import org.martlet.control.cluster.ServerFiles;
 import org.martlet.control.disk.Bay;
 import org.martlet.control.operator.UserMistake;
 
@@ -40,28 +36,6 @@ sealed interface Bays permits HomeBays, RootBays {
   /// @param isDead whether the operator has given it up
   /// @return what is left for the operator to do
   String forget(Bay bay, boolean isDead) throws IOException;
-
-  /// The format for a new disk: that of `cluster.toml`, or a later one that all others here have. A
-  /// disk with an older one would make the cluster look as if it were not finalized.
-  default int newFormat(Path clusterFile) throws IOException {
-    int configured = ServerFiles.deviceFormat(clusterFile);
-    if (configured == DeviceIdentity.FORMAT_VERSION) {
-      return configured;
-    }
-    String cluster = ServerFiles.clusterId(clusterFile);
-    return Math.max(
-        configured,
-        all().stream().flatMapToInt(bay -> formatOf(bay, cluster)).min().orElse(configured));
-  }
-
-  private static IntStream formatOf(Bay bay, String cluster) {
-    try {
-      return IntStream.of(
-          DeviceIdentity.read(new RealDisk(), bay.directory(), cluster).formatVersion());
-    } catch (IOException emptyOrDead) {
-      return IntStream.empty();
-    }
-  }
 
   /// @throws UserMistake if the machine has no disk with this name or directory
   default Bay called(String disk) throws IOException {

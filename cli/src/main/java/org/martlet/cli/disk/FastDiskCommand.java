@@ -103,9 +103,6 @@ final class FastDiskCommand implements Callable<Integer> {
     if (!home.machine().fast().equals(before)) {
       out.println("They move when this machine's server starts again.");
     }
-    if (!home.machine().fast().isEmpty() && FastDirectories.needsFinalize(home.machine())) {
-      out.println("Disks use an SSD only from format 5 on: run martlet finalize first.");
-    }
   }
 
   /// All else can be built again. Earlier releases keep no copy of them on the disk.

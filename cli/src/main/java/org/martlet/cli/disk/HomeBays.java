@@ -72,7 +72,7 @@ public record HomeBays(Home home) implements Bays {
     Disks.checkNew(List.of(path));
     Optional<String> known =
         Disks.isDevice(path) ? recognized(before, path, wanted, there.isPresent()) : wanted;
-    UUID device = Disks.make(home, before, path, newFormat(home.clusterFile()));
+    UUID device = Disks.make(home, before, path);
     Optional<MachineDisk> old =
         known.flatMap(before::disk).filter(disk -> !disk.device().equals(device));
     if (old.isPresent()) {

@@ -127,8 +127,7 @@ record RootBays(Path clusterFile, List<Service> services) implements Bays {
     String cluster = ServerFiles.clusterId(clusterFile);
     if (!Disks.isDevice(path)) {
       Disks.checkNew(List.of(path));
-      DeviceIdentity.create(
-          new RealDisk(), path, cluster, UUID.randomUUID(), newFormat(clusterFile));
+      DeviceIdentity.create(new RealDisk(), path, cluster, UUID.randomUUID());
     }
     DeviceIdentity.read(new RealDisk(), path, cluster);
     Optional<PosixFileAttributes> owner = Home.isRoot() ? serversUser(path) : Optional.empty();

@@ -2,7 +2,6 @@ package org.martlet.cli.status;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.martlet.common.device.DeviceIdentity.FORMAT_VERSION;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,7 +24,6 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.ring.RingFile;
 import org.martlet.control.cluster.Cluster;
 import org.martlet.control.cluster.NodeClient;
-import org.martlet.control.recon.NodeReport;
 import org.martlet.control.status.StorageNodes;
 import picocli.CommandLine;
 
@@ -35,33 +33,39 @@ class FinalizeTest {
 
   @TempDir Path directory;
   private final Map<String, Integer> formats =
-      new ConcurrentHashMap<>(Map.of("disk", 3, "ssd1", 1, "ssd2", 1));
+      new ConcurrentHashMap<>(Map.of("disk", 5, "ssd1", 5, "ssd2", 5));
   private final StringWriter said = new StringWriter();
 
   @Test
-  void devicesThatHoldOnlyListingsAreRaisedToo() throws Exception {
+  void devicesThatHoldOnlyListingsAreShownToo() throws Exception {
     assertThat(run()).isZero();
-    assertThat(formats.values()).containsOnly(FORMAT_VERSION);
     assertThat(said.toString().lines())
         .containsExactly(
             "m1:6200/disk: format 5", "m1:6201/ssd1: format 5", "m1:6202/ssd2: format 5");
   }
 
   @Test
-  void aCheckShowsThemAndChangesNothing() throws Exception {
+  void aDeviceThatCouldNotBeRaisedFailsTheCommandButNotACheck() throws Exception {
+    formats.put("disk", 3);
+
     assertThat(run("--check")).isZero();
-    assertThat(formats.values()).doesNotContain(FORMAT_VERSION);
-    assertThat(said.toString().lines())
-        .containsExactly(
-            "m1:6200/disk: format 3", "m1:6201/ssd1: format 1", "m1:6202/ssd2: format 1");
+    assertThat(said.toString()).contains("m1:6200/disk: format 3").doesNotContain("martlet:");
+    assertThat(run()).isOne();
+    assertThat(said.toString()).contains("martlet: m1:6200/disk: it has no room");
   }
 
   @Test
-  void oneThatDoesNotAnswerIsLeftForTheNextRun() throws Exception {
+  void noAnswerAtAllHasAnExitCodeOfItsOwn() throws Exception {
+    formats.clear();
+
+    assertThat(run()).isEqualTo(2);
+  }
+
+  @Test
+  void oneThatDoesNotAnswerIsNamed() throws Exception {
     formats.remove("ssd1");
     assertThat(run()).isOne();
-    assertThat(formats.values()).containsOnly(FORMAT_VERSION);
-    assertThat(said.toString()).contains("martlet: m1:6201/ssd1: ", "run this again");
+    assertThat(said.toString()).contains("martlet: m1:6201/ssd1: ");
   }
 
   private int run(String... arguments) throws Exception {
@@ -94,15 +98,7 @@ class FinalizeTest {
   }
 
   private Response answer(Request request) {
-    if (request.rawPath().equals(NodeReport.PATH)) {
-      return Response.text(200, "{\"known_format\": " + FORMAT_VERSION + "}");
-    }
-    Integer format =
-        formats.computeIfPresent(
-            request.rawPath().split("/", -1)[1],
-            (device, was) -> request.method().equals("POST") ? FORMAT_VERSION : was);
-    return format == null
-        ? Response.empty(507)
-        : Response.json(new DeviceFormat(format, FORMAT_VERSION));
+    Integer format = formats.get(request.rawPath().split("/", -1)[1]);
+    return format == null ? Response.empty(507) : Response.json(new DeviceFormat(format));
   }
 }

@@ -48,7 +48,6 @@ class OneCauseTest {
   private final Map<String, String> listings = new TreeMap<>();
   private final Map<String, Clues.Barrier> barriers = new HashMap<>();
   private final Map<String, Clues.Directory> directories = new HashMap<>();
-  private final Map<String, Long> formats = new HashMap<>();
   private final Map<String, KeyWatch.Report> keys = new HashMap<>();
   private final Set<String> withoutVote = new HashSet<>();
   private final List<Pass> passes = new ArrayList<>();
@@ -168,7 +167,6 @@ class OneCauseTest {
             barriers,
             directories,
             withoutVote,
-            formats,
             keys,
             List.of(),
             pending,
@@ -180,26 +178,6 @@ class OneCauseTest {
             MachineSettings.NONE,
             Map.of());
     return new Warnings(figures, clues, HealthConfig.DEFAULT, Instant.parse(Samples.NOW)).added();
-  }
-
-  @Test
-  void anOlderDiskFormatIsANoteUntilOtherDevicesHaveTheNewOne() {
-    formats.putAll(Map.of("m1:6200 d1", 2L, "m2:6200 d1", 1L));
-    keys.put("m1:8080", KeyWatch.Report.OFF);
-    theOne(Level.NOTE, "disk format", "the upgrade is not finished");
-
-    keys.put("m1:8080", new KeyWatch.Report("on", "", List.of()));
-    assertThat(theOne(Level.NOTE, "disk format", "encrypted writes are refused").command())
-        .isEqualTo("martlet finalize");
-
-    formats.put("m1:6200 d1", 3L);
-    theOne(Level.WARNING, "m2:6200 d1", "refuses encrypted writes");
-
-    formats.put("m2:6200 d1", 3L);
-    theOne(Level.NOTE, "disk format", "the upgrade is not finished");
-
-    formats.replaceAll((device, format) -> 5L);
-    assertThat(judged().warnings()).isEmpty();
   }
 
   private Warning theOne(Level level, String about, String problem) {

@@ -148,7 +148,6 @@ final class WarningsTest {
                       Map.of(),
                       Set.of(),
                       Map.of(),
-                      Map.of(),
                       List.of(),
                       List.of(),
                       Remedies.BY_HAND,

@@ -189,12 +189,6 @@ public final class BackendClient {
   HttpClient.Call sendToDevice(
       BackendNode node, String method, String rest, Body body, String transactionId) {
     String target = "/" + PercentCoding.encodePath(node.device().device()) + rest;
-    return sendToServer(node, method, target, body, transactionId);
-  }
-
-  /// The same with the whole target.
-  HttpClient.Call sendToServer(
-      BackendNode node, String method, String target, Body body, String transactionId) {
     Headers headers = Headers.of(BackendHeaders.TRANSACTION, transactionId);
     signature.sign(node.endpoint(), method, target, body.length(), headers);
     Request message = new Request(method, target, headers, body);

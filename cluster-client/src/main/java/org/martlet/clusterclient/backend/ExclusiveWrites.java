@@ -243,9 +243,9 @@ public final class ExclusiveWrites {
     Electorate electorate = placement.electorate();
     List<BackendAnswer> promised = answers.stream().filter(ExclusiveWrites::promises).toList();
     if (promised.isEmpty() || !isHeard(electorate, answers, ExclusiveWrites::promises)) {
-      boolean unable = answers.stream().anyMatch(answer -> answer.status() == 501);
+
       boolean isFull = FullDevices.among(answers).ruleOut(electorate);
-      return new Answer.Refused(unable ? 501 : isFull ? 507 : 503);
+      return new Answer.Refused(isFull ? 507 : 503);
     }
     BackendAnswer newest =
         Collections.max(

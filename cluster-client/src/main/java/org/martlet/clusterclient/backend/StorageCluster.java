@@ -362,10 +362,6 @@ public final class StorageCluster {
     return new MirrorBacklogs(rings, client);
   }
 
-  public DeviceFormats formats() {
-    return new DeviceFormats(rings, client);
-  }
-
   /// The fewest replicas that a record of this policy has.
   public int recordReplicas(int policy) {
     return rings.object(policy).map(ring -> (int) ring.current().replicaCount()).orElse(0);

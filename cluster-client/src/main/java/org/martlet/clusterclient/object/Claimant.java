@@ -62,9 +62,6 @@ public final class Claimant {
         yield Optional.empty();
       }
       case Answer.Refused refused -> {
-        if (refused.status() == 501) {
-          throw new Refusal(Refusal.Reason.OLD_FORMAT);
-        }
         if (refused.status() == 507) {
           throw new Refusal(Refusal.Reason.FULL);
         }

@@ -307,7 +307,7 @@ public final class PlainWriter {
         claimant.exceed(last.promised());
         try {
           return claimant.claim(placement, ExclusiveWriter.CLAIM);
-        } catch (Refusal oldFormatOrFull) {
+        } catch (Refusal full) {
           return Optional.empty();
         }
       }

@@ -19,8 +19,6 @@ public final class Refusal extends Exception {
     /// Too many primaries have no room for it. The change may still appear.
     FULL,
 
-    /// The devices have a disk format that cannot store it.
-    OLD_FORMAT,
     /// A server is of a release without Object Lock.
     OLD_SERVERS
   }

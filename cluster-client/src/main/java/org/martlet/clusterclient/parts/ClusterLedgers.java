@@ -13,7 +13,6 @@ import org.martlet.clusterclient.object.Claimant;
 import org.martlet.clusterclient.object.Pause;
 import org.martlet.clusterclient.object.Refusal;
 import org.martlet.clusterclient.object.Target;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
@@ -51,9 +50,6 @@ public final class ClusterLedgers implements Ledgers {
   private final Pause pause;
   private final BackgroundIds ids;
 
-  /// Once a cluster is finalized, it stays so.
-  private volatile boolean isFinalized;
-
   /// @param random keeps the clocks of rivals apart; used by any thread
   public ClusterLedgers(
       StorageCluster cluster, TimestampSource timestamps, RandomGenerator random, Pause pause) {
@@ -65,18 +61,10 @@ public final class ClusterLedgers implements Ledgers {
     this.ids = new BackgroundIds("ledger", random.nextLong());
   }
 
-  /// Before `martlet finalize`, a release that ignores ledgers may still run, or return.
-  private boolean isPossible(LedgerObject ledger) throws InterruptedException {
-    if (!isFinalized && cluster.formats().isOnMost(place(ledger), DeviceIdentity.LEDGER_FORMAT)) {
-      isFinalized = true;
-    }
-    return isFinalized;
-  }
-
   @Override
   public boolean isAvailable(LedgerMark mark) throws InterruptedException {
     try {
-      return isPossible(object(mark.upload(), mark.policy())) && look(mark) != Ledger.Final.CLOSED;
+      return look(mark) != Ledger.Final.CLOSED;
     } catch (Refusal unavailable) {
       return false;
     }
@@ -141,9 +129,7 @@ public final class ClusterLedgers implements Ledgers {
   public void overrule(String upload) throws InterruptedException, Refusal {
     for (int policy : cluster.policies()) {
       LedgerObject ledger = object(upload, policy);
-      Ledger seen =
-          isPossible(ledger) ? look(new Ledger.Name(ledger.path, policy)) : Ledger.Final.UNKNOWN;
-      if (seen != Ledger.Final.UNKNOWN) {
+      if (look(new Ledger.Name(ledger.path, policy)) != Ledger.Final.UNKNOWN) {
         change(ledger, Ledger::overruled, ATTEMPTS);
         return;
       }

@@ -1,6 +1,7 @@
 package org.martlet.common.device;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,10 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskFull;
 import org.martlet.common.json.Json;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /// `device.json`: the identity of a device. It is the first file on a device, and is written again
@@ -28,21 +32,9 @@ public record DeviceIdentity(
     UUID device,
     @JsonProperty("cluster") String clusterId,
     @JsonProperty("format") int formatVersion) {
-  /// The newest format that this program reads and writes.
+  /// The format that this program writes. It reads all formats from 1 on.
   public static final int FORMAT_VERSION = 5;
 
-  /// The first format with the structures that keep background work independent of the number of
-  /// objects. Earlier releases would not maintain them.
-  public static final int SCALE_FORMAT = 5;
-
-  /// The first format that only releases open which keep the ledgers of multipart uploads.
-  public static final int LEDGER_FORMAT = 4;
-
-  /// The first format in which a device may hold encrypted records.
-  public static final int ENCRYPTION_FORMAT = 3;
-
-  /// The oldest format. Every device has it until its format is raised.
-  public static final int FIRST_FORMAT = 1;
 
   /// The directory on a device that may hold the home of its machine, or a copy of that.
   public static final String HOME = "martlet-home";
@@ -51,6 +43,7 @@ public record DeviceIdentity(
   public static final String RECORD = "martlet-record";
 
   public static final String FILE = "device.json";
+  private static final Logger LOG = LoggerFactory.getLogger(DeviceIdentity.class);
   private static final String NEW_FILE = "device.json.new";
   private static final int MAX_BYTES = 64 * 1024;
 
@@ -144,12 +137,6 @@ public record DeviceIdentity(
         && disk.list(root).stream().anyMatch(name -> !name.equals(FILE) && !isNothing(name));
   }
 
-  /// Makes a new device of the first format.
-  public static DeviceIdentity create(Disk disk, Path root, String clusterId, UUID device)
-      throws IOException {
-    return create(disk, root, clusterId, device, FIRST_FORMAT);
-  }
-
   /// Makes a new device in an empty directory.
   ///
   /// - Durability: on stable storage on return; after an earlier crash, the directory still counts
@@ -158,11 +145,11 @@ public record DeviceIdentity(
   /// @param device a UUID that was never used before
   /// @throws DeviceRefused if the directory is not empty
   /// @throws IOException if the disk fails
-  public static DeviceIdentity create(
-      Disk disk, Path root, String clusterId, UUID device, int format) throws IOException {
+  public static DeviceIdentity create(Disk disk, Path root, String clusterId, UUID device)
+      throws IOException {
     checkEmpty(disk, root);
-    DeviceIdentity identity = new DeviceIdentity(device, clusterId, format);
-    identity.write(disk, root);
+    DeviceIdentity identity = new DeviceIdentity(device, clusterId, FORMAT_VERSION);
+    identity.write(disk, root, NEW_FILE);
     return identity;
   }
 
@@ -176,19 +163,29 @@ public record DeviceIdentity(
     }
   }
 
-  /// Raises the format. Programs that do not know it refuse the device from then
-  /// on.
+  /// Raises the device to the newest format, unless it has that. Earlier releases refuse it from
+  /// then on. No other file changes, because each format only adds to the one before it.
   ///
   /// - Durability: on stable storage on return; after an earlier crash, the old or the new format
   ///   is there.
-  public DeviceIdentity upgrade(Disk disk, Path root, int format) throws IOException {
-    DeviceIdentity raised = new DeviceIdentity(device, clusterId, format);
-    raised.write(disk, root);
+  /// - Threads: the object server and the container server may do this at the same time, since each
+  ///   writes a temporary file of its own.
+  ///
+  /// @param locked the caller's database, from which its lock keeps all other processes
+  /// @throws DiskFull if there is no room for the file; the old format then stays
+  @CanIgnoreReturnValue
+  public DeviceIdentity raise(Disk disk, Path root, Database locked) throws IOException {
+    if (formatVersion >= FORMAT_VERSION) {
+      return this;
+    }
+    DeviceIdentity raised = new DeviceIdentity(device, clusterId, FORMAT_VERSION);
+    raised.write(disk, root, NEW_FILE + "-" + locked.directoryName());
+    LOG.info("{} had disk format {}, and now has {}", root, formatVersion, FORMAT_VERSION);
     return raised;
   }
 
-  private void write(Disk disk, Path root) throws IOException {
-    Path fresh = root.resolve(NEW_FILE);
+  private void write(Disk disk, Path root, String temporary) throws IOException {
+    Path fresh = root.resolve(temporary);
     disk.delete(fresh);
     try (DiskFile file = disk.create(fresh)) {
       file.write(ByteBuffer.wrap((Json.indented(this) + "\n").getBytes(StandardCharsets.UTF_8)), 0);

@@ -1,7 +1,7 @@
 package org.martlet.common.recon;
 
-/// The disk format of a device, and the newest one that its server knows.
-public record DeviceFormat(int format, int known) {
+/// The disk format of a device.
+public record DeviceFormat(int format) {
   /// After the device's name.
   public static final String PATH = "/replication/format";
 }

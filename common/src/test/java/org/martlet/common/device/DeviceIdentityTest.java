@@ -8,11 +8,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk;
 import org.martlet.common.disk.PowerSwitch;
@@ -36,7 +38,7 @@ class DeviceIdentityTest {
     DeviceIdentity made = DeviceIdentity.create(disk, ROOT, "c1", DEVICE);
 
     assertThat(DeviceIdentity.read(disk, ROOT, "c1")).isEqualTo(made);
-    assertThat(made).isEqualTo(new DeviceIdentity(DEVICE, "c1", 1));
+    assertThat(made).isEqualTo(new DeviceIdentity(DEVICE, "c1", 5));
   }
 
   @Test
@@ -89,14 +91,32 @@ class DeviceIdentityTest {
   void theFileKeepsItsBytesAndIsReadWithAByteOrderMark() throws IOException {
     write("device.json", "\uFEFF" + Golden.text("device"));
     DeviceIdentity read = DeviceIdentity.read(disk, ROOT, "65267055f9b001e2c783e2515b5755c0");
-    read.upgrade(disk, ROOT, 3);
+    read.raise(disk, ROOT, Database.INDEX);
 
     ByteBuffer bytes = ByteBuffer.allocate(1024);
     try (DiskFile file = disk.openForRead(ROOT.resolve("device.json"))) {
       file.read(bytes, 0);
     }
     assertThat(StandardCharsets.UTF_8.decode(bytes.flip()).toString())
-        .isEqualTo(Golden.text("device") + "\n");
+        .isEqualTo(Golden.text("device").replace(": 3", ": 5") + "\n");
+  }
+
+  @Test
+  void bothServersMayRaiseADeviceAtTheSameTime() throws Exception {
+    DeviceIdentity made = DeviceIdentity.create(disk, ROOT, "c1", DEVICE);
+    OldDevices.setFormat(disk, ROOT, 1);
+    DeviceIdentity old = DeviceIdentity.read(disk, ROOT);
+    FaultyDisk faults = new FaultyDisk(disk);
+    DiskInjection stall = faults.inject(DiskOperation.RENAME, FaultyDisk.Fault.HANG);
+    var first = new FutureTask<>(() -> old.raise(faults, ROOT, Database.INDEX));
+    Thread.ofPlatform().start(first);
+    stall.awaitHang();
+
+    old.raise(disk, ROOT, Database.LISTINGS);
+    stall.release();
+
+    assertThat(first.get()).isEqualTo(made).isEqualTo(DeviceIdentity.read(disk, ROOT));
+    assertThat(disk.list(ROOT)).containsExactly(DeviceIdentity.FILE);
   }
 
   @Test

@@ -59,8 +59,7 @@ public final class BlockUpkeep {
     return store.read(BlockLap::read).isPresent();
   }
 
-  /// From now on, each commit keeps the ends. Call this only if no release can open the database
-  /// any more that would not.
+  /// From now on, each commit keeps the ends. Repeating the call changes nothing.
   public void begin() throws ListingFault {
     if (!isBegun()) {
       Step first = new Step();

@@ -19,6 +19,7 @@ import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceHost;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
+import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.SpaceGauge;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.HttpClient;
@@ -194,7 +195,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   private ReplicationHandler replication(
       ListingKind kind, ListingRings rings, BodyCollector bodies, ListingMemory memory) {
     return new ReplicationHandler(
-        kind, rings, bodies, memory, config.devices().rejoin(), machine.clock(), cluster.id());
+        kind, rings, bodies, memory, config.devices().rejoin(), machine.clock());
   }
 
   private HttpHandler handler(
@@ -352,7 +353,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
   }
 
   private DeviceState.Online online(String name, Path directory) throws IOException {
-    DeviceIdentity.read(machine.disk(), directory, cluster.id());
+    DeviceIdentity identity = DeviceIdentity.read(machine.disk(), directory, cluster.id());
     ListingEnvironment environment =
         new ListingEnvironment(
             cluster.hasher(),
@@ -368,6 +369,7 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
       for (ListingKind kind : ListingKind.values()) {
         checkRejoin(directory, kind, online);
       }
+      raiseFormat(identity, directory);
       takeBack(directory, store);
       ownRows.recover(name, online);
       store.beginServing();
@@ -375,6 +377,15 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       store.close();
       throw e;
+    }
+  }
+
+  /// A disk without room for one small file must still serve reads. Its next opening raises it.
+  private void raiseFormat(DeviceIdentity identity, Path directory) throws IOException {
+    try {
+      identity.raise(machine.disk(), directory, Database.LISTINGS);
+    } catch (DiskFull e) {
+      LOG.warn("{} keeps its disk format until it has space: {}", directory, e.getMessage());
     }
   }
 
@@ -450,18 +461,13 @@ public final class ContainerServer implements DeviceHost, AutoCloseable {
     }
   }
 
-  /// The object server may raise a device's format, so its identity is read until it has.
-  private void keepBlocks(ListingDevice device) {
+  private static void keepBlocks(ListingDevice device) {
     if (device.state() instanceof DeviceState.Online online) {
       BlockUpkeep blocks = new BlockUpkeep(online.store());
       try {
-        if (!blocks.isBegun()
-            && DeviceIdentity.read(machine.disk(), device.directory(), cluster.id()).formatVersion()
-                >= DeviceIdentity.SCALE_FORMAT) {
-          blocks.begin();
-        }
+        blocks.begin();
         blocks.step();
-      } catch (ListingFault | IOException e) {
+      } catch (ListingFault e) {
         LOG.debug("device {}: the digests of blocks cannot be made now", device.name(), e);
       }
     }

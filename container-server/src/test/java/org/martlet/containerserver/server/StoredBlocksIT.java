@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.OldDevices;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.runtime.Waiting;
@@ -54,21 +54,18 @@ class StoredBlocksIT {
   }
 
   @Test
-  void aRunningServerBuildsThemOnceNoEarlierReleaseCanReturn() throws Exception {
+  void aServerRaisesADeviceThatHasOnlyListingsAndBuildsThem() throws Exception {
     try (TestCluster cluster = TestCluster.on(directory, withFrequentPasses())) {
-      ListingStore store = cluster.server().devices().iterator().next().online().store();
-      RealDisk disk = new RealDisk();
-      Path device = directory.resolve("d1");
-      DeviceIdentity identity = DeviceIdentity.read(disk, device, TestCluster.ID);
-      identity.upgrade(disk, device, DeviceIdentity.SCALE_FORMAT - 1);
       cluster.account("PUT", ACCOUNT, "X-Timestamp", "1");
       cluster.container("PUT", CONTAINER, "X-Timestamp", "2");
       awaitPass(cluster, 1);
-      awaitPass(cluster, 2);
-      assertThat(store.read(BlockLap::read)).isEmpty();
+    }
+    OldDevices.setFormat(new RealDisk(), directory.resolve("d1"), 1);
 
-      assertThat(cluster.account("GET", FORMAT).body()).isEqualTo("{\"format\":4,\"known\":5}");
-      assertThat(cluster.container("POST", FORMAT).body()).isEqualTo("{\"format\":5,\"known\":5}");
+    try (TestCluster cluster = TestCluster.on(directory, withFrequentPasses())) {
+      ListingStore store = cluster.server().devices().iterator().next().online().store();
+      assertThat(cluster.account("GET", FORMAT).body()).isEqualTo("{\"format\":5}");
+      awaitPass(cluster, 2);
       Waiting.await(
           "the first lap",
           () ->

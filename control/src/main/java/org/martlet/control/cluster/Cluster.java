@@ -164,14 +164,6 @@ public final class Cluster {
     return idOf(ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read).config());
   }
 
-  /// Reads the format for new devices from a cluster file.
-  public static int deviceFormat(Path clusterFile) throws ConfigException {
-    return ConfigFiles.read(ConfigRole.CLUSTER, clusterFile, ClusterConfig::read)
-        .config()
-        .common()
-        .format();
-  }
-
   /// Starts to watch the ring files for changes. Every server does, and no command.
   @SuppressWarnings("FutureReturnValueIgnored") // checks report their own failures
   public void watch(ScheduledExecutorService scheduler) {

@@ -137,7 +137,6 @@ public record ClusterConfig(
   /// @param ringDirectory the directory of the ring files; relative to the file's own directory
   /// @param ringSources the places from which newer rings are fetched
   /// @param proxies which no ring names
-  /// @param format the format for new devices
   /// @param consistency of the policies that name none
   /// @param expiryKeepsVersions whether a new expiry only hides an object whose versions are kept
   /// @param fragmentsSurviveZones whether uploads must keep k fragments outside each zone
@@ -153,7 +152,6 @@ public record ClusterConfig(
       Path ringDirectory,
       RingSources ringSources,
       List<Endpoint> proxies,
-      int format,
       Consistency consistency,
       boolean expiryKeepsVersions,
       boolean fragmentsSurviveZones) {
@@ -192,7 +190,6 @@ public record ClusterConfig(
           ringDirectory,
           ringSources,
           proxies,
-          format,
           consistency,
           expiryKeepsVersions,
           fragmentsSurviveZones);
@@ -214,12 +211,8 @@ public record ClusterConfig(
       if (!proxies.stream().map(Endpoint::host).allMatch(HostKeys::isHost)) {
         table.warn("proxies", "has an entry that is neither HOST:PORT nor http://HOST:PORT");
       }
-      int format =
-          table.integer(
-              "format",
-              DeviceIdentity.FIRST_FORMAT,
-              DeviceIdentity.FIRST_FORMAT,
-              DeviceIdentity.FORMAT_VERSION);
+      // Existing files have this key. It has no effect until there is a further disk format.
+      table.integer("format", DeviceIdentity.FORMAT_VERSION, 1, DeviceIdentity.FORMAT_VERSION);
       return new Common(
           hashPrefix,
           hashSuffix,
@@ -232,7 +225,6 @@ public record ClusterConfig(
           table.path("ring_directory", Path.of("rings")),
           RingSources.read(table),
           proxies,
-          format,
           table.choice("consistency", Consistency.STRONG),
           table.bool("expiry_keeps_versions", true),
           table.bool("fragments_survive_zones", false));

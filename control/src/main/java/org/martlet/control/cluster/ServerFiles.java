@@ -57,17 +57,6 @@ public final class ServerFiles {
     }
   }
 
-  /// Reads the format for new devices.
-  ///
-  /// @throws UserMistake if the file is missing or wrong
-  public static int deviceFormat(Path file) {
-    try {
-      return Cluster.deviceFormat(file);
-    } catch (ConfigException e) {
-      throw new UserMistake(String.valueOf(e.getMessage()), e);
-    }
-  }
-
   /// Reads the cluster's file and its rings.
   ///
   /// @throws UserMistake if one of them is missing or wrong

@@ -116,14 +116,7 @@ final class PlacedDisk implements Continuity {
 
   private void settle(Path directory) throws IOException {
     DeviceIdentity identity = DeviceIdentity.read(disk, directory, cluster);
-    mayMove = identity.formatVersion() >= DeviceIdentity.SCALE_FORMAT;
-    if (!mayMove) {
-      LOG.warn(
-          "device {} keeps {} on its disk: a fast drive needs martlet finalize, and then a restart",
-          name,
-          database.directoryName());
-      return;
-    }
+    mayMove = true;
     Path lockFile = lockFile(directory);
     boolean wasOpened = disk.exists(lockFile);
     try (DiskLock lock = wasOpened ? disk.tryLock(lockFile).orElse(null) : null) {
@@ -162,6 +155,8 @@ final class PlacedDisk implements Continuity {
           bytes,
           wanted.orElse(directory));
       if (wanted.isPresent()) {
+        // A release of an older format would begin a new database on the device itself.
+        identity.raise(disk, directory, database);
         move.to(
             wanted.get(), new FastName(identity.device(), database, new SecureRandom().nextLong()));
       } else {

@@ -75,12 +75,10 @@ public final class Disks {
   /// Makes a directory a device of the machine's cluster, unless it is one, and gives it to the
   /// owner of the home.
   ///
-  /// @param format for a new device
   /// @return the machine with it; not saved
-  public static Machine add(Home home, Machine machine, Path directory, int format)
-      throws IOException {
+  public static Machine add(Home home, Machine machine, Path directory) throws IOException {
     Path path = create(absolute(directory));
-    UUID device = make(home, machine, path, format);
+    UUID device = make(home, machine, path);
     String name = known(machine, path, device).map(MachineDisk::name).orElse(machine.nameFor(path));
     return machine.with(new MachineDisk(name, path, device));
   }
@@ -102,9 +100,9 @@ public final class Disks {
   /// The same as [#add] for a directory that exists, without a name.
   ///
   /// @return the device's identity
-  public static UUID make(Home home, Machine machine, Path path, int format) throws IOException {
+  public static UUID make(Home home, Machine machine, Path path) throws IOException {
     if (!isDevice(path)) {
-      DeviceIdentity.create(FILES, path, machine.cluster(), UUID.randomUUID(), format);
+      DeviceIdentity.create(FILES, path, machine.cluster(), UUID.randomUUID());
     }
     UUID device = DeviceIdentity.read(FILES, path, machine.cluster()).device();
     home.ownDisk(path);

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.martlet.common.device.Database;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.device.FastName;
 import org.martlet.common.disk.Disk;
@@ -125,18 +124,6 @@ public final class FastDirectories {
   /// Lets a disk begin a database anew whose fast drive is lost.
   public static void giveUp(Lying lost) throws IOException {
     lost.database().giveUp(FILES, lost.disk().path());
-  }
-
-  /// Whether a disk has a format in which its databases stay on it.
-  public static boolean needsFinalize(Machine machine) throws IOException {
-    for (MachineDisk disk : machine.disks()) {
-      if (Disks.whyMissing(machine, disk).isEmpty()
-          && DeviceIdentity.read(FILES, disk.path(), machine.cluster()).formatVersion()
-              < DeviceIdentity.SCALE_FORMAT) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /// Removes the databases that no disk of the machine uses, and that have not changed for a month:

@@ -39,7 +39,6 @@ record ClueReading(Survey survey, Cluster cluster) {
         barriers(),
         directories(),
         withoutVote(),
-        formats(),
         keys(),
         SharedFileSystems.of(devices, survey.objectServerRings()),
         layout.map(known -> Pending.of(known).lines()).orElse(List.of()),
@@ -139,19 +138,6 @@ record ClueReading(Survey survey, Cluster cluster) {
                 path.matches(HARMLESS_PATH) ? path : Clues.Directory.UNKNOWN.path(),
                 disk.filter(NodeReport.Disk::empty).isPresent(),
                 disk.map(NodeReport.Disk::fast)));
-      }
-    }
-    return found;
-  }
-
-  private Map<String, Long> formats() {
-    Map<String, Long> found = new HashMap<>();
-    for (Ring ring : survey.objectServerRings()) {
-      for (RingDevice device : ring.devices()) {
-        long format = survey.deviceOf(device).map(told -> told.stored().format()).orElse(0);
-        if (format > 0) {
-          found.put(name(device), format);
-        }
       }
     }
     return found;

@@ -17,7 +17,6 @@ import org.martlet.storageservice.seal.SealCheck;
 /// @param barriers by the address of a process
 /// @param directories by `address device`, as far as servers tell
 /// @param withoutVote devices, as `address device`, that do not count towards majorities yet
-/// @param formats the disk formats of object devices, by `address device`, as far as servers tell
 /// @param keys by the address of a proxy, as far as proxies tell
 /// @param together the devices of each file system that has several replicas of one object
 /// @param pending the changes that wait for `martlet cluster apply`
@@ -31,7 +30,6 @@ public record Clues(
     Map<String, Barrier> barriers,
     Map<String, Directory> directories,
     Set<String> withoutVote,
-    Map<String, Long> formats,
     Map<String, KeyWatch.Report> keys,
     List<List<ClusterStatus.Device>> together,
     List<String> pending,

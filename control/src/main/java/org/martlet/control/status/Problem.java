@@ -102,7 +102,5 @@ public enum Problem {
 
   // Upgrades
   OTHER_GENERATION,
-  MIXED_VERSIONS,
-  NOT_FINALIZED,
-  OLDER_FORMAT
+  MIXED_VERSIONS
 }

@@ -29,7 +29,6 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
     machines.find();
     new DiskWarnings(status, clues, health, found).find();
     machines.findUnready();
-    FormatWarnings.find(clues, !status.erasure().isEmpty(), found);
     new RingWarnings(status, clues, found).find();
     new ReplicationWarnings(status, now, found).find();
     JobWarnings.find(status.jobs(), found);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.DeviceRefused;
+import org.martlet.common.device.OldDevices;
 import org.martlet.common.disk.CrashDisk;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.PowerSwitch;
@@ -37,7 +38,6 @@ class FastDrivesTest {
   private final List<Continuity> open = new ArrayList<>();
   private RingHolder ring = new RingHolder(ring(ALONE));
   private Database database = Database.LISTINGS;
-  private int format = DeviceIdentity.SCALE_FORMAT;
 
   private static final class NoStamps implements Continuity {
     @Override
@@ -87,7 +87,7 @@ class FastDrivesTest {
     open.clear();
     for (int number = 0; number < 3; number++) {
       if (!DeviceIdentity.isPresent(disk, device(number))) {
-        DeviceIdentity.create(disk, device(number), "c", new UUID(0, number), format);
+        DeviceIdentity.create(disk, device(number), "c", new UUID(0, number));
       }
       open.add(drives.before(new NoStamps(), "d" + number, "c"));
       open.getLast().recall(device(number));
@@ -217,11 +217,12 @@ class FastDrivesTest {
   }
 
   @Test
-  void nothingMovesWhileAnEarlierReleaseMayReturn() throws IOException {
-    format = DeviceIdentity.SCALE_FORMAT - 1;
+  void aDeviceOfAnOlderFormatIsRaisedWhenItsDatabaseLeavesIt() throws IOException {
+    DeviceIdentity.create(disk, device(0), "c", new UUID(0, 0));
+    OldDevices.setFormat(disk, device(0), 4);
     start(A);
-    assertThat(serve()).isZero();
-    assertThat(places()).isEqualTo("d0 d1 d2");
+    assertThat(places()).doesNotStartWith("d0");
+    assertThat(DeviceIdentity.read(disk, device(0)).formatVersion()).isEqualTo(5);
   }
 
   @Test

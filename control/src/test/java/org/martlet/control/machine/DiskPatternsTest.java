@@ -64,7 +64,7 @@ class DiskPatternsTest {
   void aDiskKeepsANameThatLooksLikeARange() throws IOException {
     Path disk = Files.createDirectory(work.resolve("e{1...4}"));
     assertThat(expand(disk.toString())).hasSize(4);
-    DeviceIdentity.create(new RealDisk(), disk, "cluster", UUID.randomUUID(), 1);
+    DeviceIdentity.create(new RealDisk(), disk, "cluster", UUID.randomUUID());
     assertThat(expand(disk.toString())).containsExactly(disk);
   }
 

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +19,6 @@ import org.martlet.common.recon.ReplicationReport;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
 import org.martlet.control.cluster.HealthConfig;
-import org.martlet.control.settings.MachineSettings;
 
 final class ErasureStatusTest {
   private static final StoragePolicy EC =
@@ -177,31 +175,6 @@ final class ErasureStatusTest {
         .startsWith("WARNING 10.0.0.2 has more than 2 of the 6 fragments");
     fragments = CopiesOnlineTest.ring(SIX, 1, 1, 1, 1, 1, 1);
     assertThat(problems(read())).isEmpty();
-  }
-
-  @Test
-  void aClusterThatIsNotFinalizedCodesNothing() {
-    clues =
-        new Clues(
-            List.of(),
-            Map.of(),
-            Map.of(),
-            Set.of(),
-            Map.of("n1:6200 d0", 2L),
-            Map.of(),
-            List.of(),
-            List.of(),
-            Remedies.BY_HAND,
-            Optional.empty(),
-            Map.of(),
-            Map.of(),
-            Damage.NONE,
-            MachineSettings.NONE,
-            Map.of());
-    assertThat(problems(read()))
-        .singleElement()
-        .asString()
-        .contains("bodies get no erasure coding");
   }
 
   @Test

@@ -18,7 +18,6 @@ public final class Samples {
           Map.of(),
           Set.of(),
           Map.of(),
-          Map.of(),
           List.of(),
           List.of(),
           Remedies.BY_HAND,

@@ -29,7 +29,6 @@ class ByHandRemediesIT extends RemedyCase {
       [cluster]
       hash_suffix = "of the remedies"
       secret = "the-secret-of-this-cluster"
-      format = 5
       consistency = "strong"
 
       [[storage_policy]]

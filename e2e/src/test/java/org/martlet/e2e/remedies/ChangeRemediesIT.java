@@ -6,8 +6,6 @@ import static org.martlet.control.status.Problem.CLOCK_IN_DOUBT;
 import static org.martlet.control.status.Problem.DISK_ERRORS;
 import static org.martlet.control.status.Problem.DISK_FILLS_UP;
 import static org.martlet.control.status.Problem.FRAGMENTS_CROWDED;
-import static org.martlet.control.status.Problem.NOT_FINALIZED;
-import static org.martlet.control.status.Problem.OLDER_FORMAT;
 import static org.martlet.control.status.Problem.PASS_OVERDUE;
 import static org.martlet.control.status.Problem.SHARED_FILE_SYSTEM;
 import static org.martlet.control.status.Problem.TOO_FEW_REPLICAS;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.change.ApplyCommand;
@@ -42,15 +39,15 @@ class ChangeRemediesIT extends RemedyCase {
     return false;
   }
 
-  private void serve(Map<String, String> variables) throws IOException {
-    machine.serve(variables);
+  private void serve() throws IOException {
+    machine.serve(Map.of());
     site.storeFirstObjects();
   }
 
   @Test
   @Cures({DISK_FILLS_UP, CHANGES_PENDING})
   void disksAreAddedToAFullServer() throws IOException {
-    serve(Map.of());
+    serve();
     for (Disk disk : machine.disks()) {
       disk.fill(64L << 20);
     }
@@ -74,7 +71,7 @@ class ChangeRemediesIT extends RemedyCase {
   @Test
   @Cures(SHARED_FILE_SYSTEM)
   void aSecondDirectoryOfAFileSystemIsReplacedByADisk() throws IOException {
-    serve(Map.of());
+    serve();
     for (String name : List.of("one", "two")) {
       Path directory = Files.createDirectories(machine.root().resolve(name));
       machine.call(new DiskCommands(), "add", "--no-mount-check", directory.toString());
@@ -99,7 +96,7 @@ class ChangeRemediesIT extends RemedyCase {
   @Test
   @Cures(DISK_ERRORS)
   void aFailingDiskHandsOverItsData() throws Exception {
-    serve(Map.of());
+    serve();
     site.awaitHealth();
     Path blob = machine.disk(2).blobs().getFirst();
     try (Injected fault = Injected.into(machine.server(), blob, "pread64:error=EIO")) {
@@ -112,38 +109,6 @@ class ChangeRemediesIT extends RemedyCase {
     String directory = machine.mountAnother().directory().toString();
     machine.paste(warning.command("martlet disk add").replace("DIR", directory));
     warning.runCommand();
-  }
-
-  @Test
-  @Cures(NOT_FINALIZED)
-  void theLastUpgradeIsFinished() throws IOException {
-    serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "4"));
-
-    site.await(NOT_FINALIZED).says("the upgrade is not finished").runCommand();
-  }
-
-  @Test
-  @Cures({NOT_FINALIZED, OLDER_FORMAT})
-  void theFormatIsRaised() throws IOException {
-    serve(Map.of("MARTLET_CLUSTER__CLUSTER__FORMAT", "2"));
-    UnaryOperator<String> older = text -> text.replaceFirst("format = .*", "format = 2");
-    String newest = machine.edit("cluster.toml", older);
-
-    site.await(NOT_FINALIZED).runCommand();
-    site.awaitHealth();
-    assertThat(machine.edit("cluster.toml", older)).isEqualTo(newest);
-
-    machine.close(machine.disk(2));
-    machine.disk(2).mountEmpty();
-    machine.paste(
-        "martlet init-device --cluster %s %s"
-            .formatted(machine.etc().resolve("cluster.toml"), machine.disk(2).directory()));
-    machine.open(machine.disk(2));
-    site.await(OLDER_FORMAT).says("in cluster.toml for new devices").runCommand();
-    // The disk that was emptied had a copy of the home, so the secret has changed.
-    String secrets = "(?m)^(other_)?secret = .*\\n";
-    assertThat(Files.readString(machine.etc().resolve("cluster.toml")).replaceAll(secrets, ""))
-        .isEqualTo(newest.replaceAll(secrets, ""));
   }
 
   @Test
@@ -163,7 +128,7 @@ class ChangeRemediesIT extends RemedyCase {
   @Test
   @Cures(TOO_FEW_REPLICAS)
   void recordsGetMoreReplicas() throws IOException {
-    serve(Map.of());
+    serve();
     site.apply("--replicas=1");
     site.apply("--erasure=2+1", "--keep-replicas");
 

@@ -138,11 +138,8 @@ class ClusterUpgradeIT {
       upgrade.run();
       Machine last = machines.getLast();
       assertThat(last.run("status").output()).doesNotContain("different versions");
-      last.must("finalize");
+      assertThat(last.must("finalize")).contains("format 5");
       last.must("config", "set", "read_only.allow_deletes", "true");
-      assertThat(last.must("config", "get", "cluster.format"))
-          .containsOnlyOnce("cluster.format = ")
-          .contains(" = 5");
       try (User ann = new Logins().at(last, User.ANN)) {
         open.add(ann.s3(), new Content(4, Content.CODED));
         open.complete(ann.s3());

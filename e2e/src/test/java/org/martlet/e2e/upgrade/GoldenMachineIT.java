@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +23,13 @@ class GoldenMachineIT {
       machine.serve();
       assertThat(StoredData.check(machine, new Logins()))
           .isEqualTo(Files.readAllLines(root.resolve(GoldenMachine.SEEN)));
+      assertThat(machine.must("finalize").lines())
+          .hasSize(3)
+          .allMatch(line -> line.endsWith(": format 5"));
       machine.stop();
+    }
+    for (String disk : List.of("d1", "d2", "d3")) {
+      assertThat(root.resolve(disk).resolve("quarantine")).isEmptyDirectory();
     }
   }
 }

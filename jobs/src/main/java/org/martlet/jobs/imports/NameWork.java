@@ -231,7 +231,7 @@ record NameWork(Sides sides, Throttle throttle, ByteSample sample, Duration paus
     }
     return problem instanceof Failure failure
         && switch (failure.kind()) {
-          case FULL, OLD_FORMAT -> throw new Obstacle(failure);
+          case FULL -> throw new Obstacle(failure);
           case UNAVAILABLE -> bothList(name);
           case RIVAL, CONFLICT, WRONG_DIGEST -> true;
           default -> false;

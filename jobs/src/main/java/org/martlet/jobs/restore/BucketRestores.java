@@ -132,7 +132,6 @@ public final class BucketRestores {
     boolean pauses = info.activeLifecycle().isPresent();
     if (pauses) {
       rights.mustSteerLifecycle();
-      history.bucket().mustBePausable();
     }
     RestoreOrder order =
         new RestoreOrder(

@@ -2,7 +2,6 @@ package org.martlet.jobs.restore;
 
 import java.util.List;
 import java.util.UUID;
-import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
@@ -11,7 +10,6 @@ import org.martlet.common.protocol.RowClocks;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.container.ContainerInfo;
-import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -39,15 +37,6 @@ record ClusterBucket(StorageService service, ObjectPath path) implements Version
         ObjectPath.object(path.account(), String.valueOf(path.container()), step.name());
     Caller caller = new RestoreCaller(path, order, itself().transactionId(), itself().at());
     service.layers().versions().restore(caller, object, step.wanted(), clock);
-  }
-
-  @Override
-  public void mustBePausable() {
-    if (service.storage().formats().releases().containsValue(DeviceFormats.Release.EARLIER)) {
-      throw new Failure(
-          Failure.Kind.CONFLICT,
-          "A server of an earlier release would go on with the bucket's lifecycle rules. Remove the rules, or wait for the end of the upgrade.");
-    }
   }
 
   @Override

@@ -23,8 +23,5 @@ interface VersionedBucket {
   /// Takes a step, unless a write has a later clock. A repetition changes nothing.
   void change(RestoreOrder order, RestoreStep step, Timestamp clock) throws InterruptedException;
 
-  /// Returns if all servers would heed a pause of the lifecycle rules.
-  void mustBePausable();
-
   void setLifecyclePaused(boolean isPaused) throws InterruptedException;
 }

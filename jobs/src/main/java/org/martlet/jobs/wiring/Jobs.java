@@ -2,8 +2,6 @@ package org.martlet.jobs.wiring;
 
 import java.util.Map;
 import java.util.function.DoubleSupplier;
-import org.martlet.clusterclient.backend.StorageCluster;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.fsck.Fsck;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.jobs.BucketMoves;
@@ -28,16 +26,10 @@ public record Jobs(
     implements AutoCloseable {
   public static Jobs over(StorageService service) {
     OwnObjects own = service.own();
-    StorageCluster storage = service.storage();
-    int policy = service.cluster().policies().byDefault().index();
     BucketMoves moves =
         new BucketMoves(
             (container, most) -> own.in(BucketMoves.ACCOUNT, container, most),
             service.cluster().policies(),
-            object ->
-                storage
-                    .formats()
-                    .isOnMost(storage.place(object, policy), DeviceIdentity.SCALE_FORMAT),
             service.cluster().timing());
     service.misplaced().listen(moves::misplaced);
     EncryptionJob encryption =

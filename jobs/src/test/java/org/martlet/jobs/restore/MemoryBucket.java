@@ -105,9 +105,6 @@ final class MemoryBucket implements VersionedBucket {
   }
 
   @Override
-  public void mustBePausable() {}
-
-  @Override
   public void setLifecyclePaused(boolean isPaused) {
     if (isPaused) {
       settings.set(ListingAttributes.LIFECYCLE_PAUSED, "1");

@@ -95,7 +95,7 @@ final class Joining {
     Machine machine = home.machine();
     for (Path disk : homecoming.unrecordedDirectories()) {
       if (!KeptDisks.holdsData(disk)) {
-        machine = Disks.add(home, machine, disk, ServerFiles.deviceFormat(home.clusterFile()));
+        machine = Disks.add(home, machine, disk);
       }
     }
     home.save(

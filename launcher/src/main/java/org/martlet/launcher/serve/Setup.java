@@ -187,10 +187,9 @@ public final class Setup {
   private static Machine machine(
       Home home, Network network, Optional<String> zone, List<Path> disks) throws IOException {
     String cluster = ServerFiles.clusterId(home.clusterFile());
-    int format = ServerFiles.deviceFormat(home.clusterFile());
     Machine machine = new Machine(UUID.randomUUID(), cluster, network, zone, List.of());
     for (Path disk : disks) {
-      machine = Disks.add(home, machine, disk, format);
+      machine = Disks.add(home, machine, disk);
     }
     return machine;
   }
@@ -205,11 +204,10 @@ public final class Setup {
     hash_suffix = "%s"
     secret = "%s"
     digest_key = "%s"
-    format = %d
     consistency = "strong"
     expiry_keeps_versions = true
     fragments_survive_zones = true
     """
-        .formatted(NewSecret.random(), first, first, DeviceIdentity.FORMAT_VERSION);
+        .formatted(NewSecret.random(), first, first);
   }
 }

@@ -30,28 +30,14 @@ final class EmbeddedDevices {
   /// @return the devices that had to be created although the cluster is not new
   List<String> initialise() throws IOException {
     List<String> made = new ArrayList<>();
-    int format = format();
     for (String name : directory.deviceNames()) {
       Path device = Files.createDirectories(directory.devices().resolve(name));
       if (!DeviceIdentity.isPresent(disk, device)) {
-        DeviceIdentity.create(disk, device, clusterId, UUID.randomUUID(), format);
+        DeviceIdentity.create(disk, device, clusterId, UUID.randomUUID());
         made.add(name);
       }
     }
     disk.syncDirectory(directory.devices());
     return directory.created() ? List.of() : made;
-  }
-
-  /// A new cluster has the newest format. In an older one, a replaced device gets the format of the
-  /// others.
-  private int format() throws IOException {
-    int format = DeviceIdentity.FORMAT_VERSION;
-    for (String name : directory.deviceNames()) {
-      Path device = directory.devices().resolve(name);
-      if (DeviceIdentity.isPresent(disk, device)) {
-        format = Math.min(format, DeviceIdentity.read(disk, device, clusterId).formatVersion());
-      }
-    }
-    return directory.created() ? DeviceIdentity.FORMAT_VERSION : format;
   }
 }

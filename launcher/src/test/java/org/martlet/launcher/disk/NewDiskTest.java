@@ -18,14 +18,14 @@ import org.martlet.launcher.serve.Setup;
 
 class NewDiskTest {
   @Test
-  void aReplacedDiskGetsTheFormatOfTheOthersThoughTheFileHasAnOlderOne(@TempDir Path root)
+  void aReplacedDiskGetsTheNewestFormatThoughTheFileHasAnOlderOne(@TempDir Path root)
       throws IOException {
     Home home = new Home(root.resolve("home"));
     Path second = root.resolve("d2");
     Setup.found(home, Network.ALONE, Optional.empty(), List.of(root.resolve("d1"), second));
     home.write(
         home.clusterFile(),
-        Files.readString(home.clusterFile()).replaceFirst("format = \\d+", "format = 1"));
+        Files.readString(home.clusterFile()).replace("[cluster]", "[cluster]\nformat = 1"));
     Files.move(second, root.resolve("dead"));
 
     new HomeBays(home).take(Files.createDirectory(second), Optional.empty());

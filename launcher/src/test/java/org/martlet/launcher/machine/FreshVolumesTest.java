@@ -40,7 +40,7 @@ class FreshVolumesTest {
   void whatAFileServerPutsOnAVolumeIsNoData(String name) throws IOException {
     Path entry = Files.createDirectory(volume.resolve(name));
     Disks.checkNew(List.of(volume));
-    DeviceIdentity.create(new RealDisk(), volume, "cluster", UUID.randomUUID(), 1);
+    DeviceIdentity.create(new RealDisk(), volume, "cluster", UUID.randomUUID());
     assertThat(DeviceIdentity.isUsed(new RealDisk(), volume)).isFalse();
     assertThat(DeviceDirectories.mayBeDevice(entry)).isFalse();
   }

@@ -3,7 +3,6 @@ package org.martlet.launcher.role;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.base.Ticker;
 import com.google.common.primitives.Bytes;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -13,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +50,6 @@ import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.storageservice.container.Failure;
-import org.martlet.storageservice.container.Finalization;
 import org.martlet.storageservice.container.MemoryFailure;
 import org.martlet.storageservice.container.Payer;
 import org.martlet.storageservice.container.SharedMemory;
@@ -80,7 +77,6 @@ class CodingStoreIT extends LayersCase {
 
   private final FragmentCounts counts = new FragmentCounts();
   private volatile String refused = "";
-  private int format = 3;
 
   /// Happens once, between the read of a record and that of its fragments.
   private Callable<?> afterRecord = () -> null;
@@ -116,7 +112,6 @@ class CodingStoreIT extends LayersCase {
         new FragmentWriter(cluster, tools, InstantSource.system(), new Random()),
         new FragmentReader(
             cluster, tools, new Hedging(Duration.ofMinutes(1), Duration.ofMinutes(1)), never),
-        new Finalization(() -> OptionalInt.of(format), Ticker.systemTicker()),
         (object, written) -> misplaced.putIfAbsent(object, requests.size()));
   }
 
@@ -277,14 +272,6 @@ class CodingStoreIT extends LayersCase {
     assertThat(misplaced).containsOnlyKeys(path);
     assertThat(requests.subList(0, misplaced.get(path)))
         .noneMatch(request -> request.matches("PUT /d./[0-9]+/a/c/.*"));
-  }
-
-  @Test
-  void beforeFinalizeThereAreNeitherFragmentsNorClasses() throws Exception {
-    format = 2;
-    write(clear(Attributes.STORAGE_CLASS, "COLD"), Body.of(BODY));
-    assertThat(read(Reading.head()).attributes().contains(Attributes.STORAGE_CLASS)).isFalse();
-    assertThat(fragments("PUT")).isZero();
   }
 
   @Test

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.HttpDate;
 import org.martlet.common.model.Md5;
@@ -45,11 +44,6 @@ abstract class CopyCase extends NodeCase {
     writeRing("object", 1, 3, 0, 1, 2);
     writeRing("fragments", 1, 3, 2, 1, 0);
     createDevice("d2");
-  }
-
-  @Override
-  int format() {
-    return DeviceIdentity.FORMAT_VERSION;
   }
 
   @BeforeAll

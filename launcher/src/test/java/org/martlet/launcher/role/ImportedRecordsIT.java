@@ -17,7 +17,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,11 +30,8 @@ import org.martlet.background.HorizonWatch;
 import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
 import org.martlet.background.segments.SegmentScan;
-import org.martlet.clusterclient.backend.ClusterRings;
-import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.clusterclient.lease.ListingHead;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Headers;
 import org.martlet.common.mirror.Inflow;
 import org.martlet.common.mirror.Mirror;
@@ -43,7 +39,6 @@ import org.martlet.common.mirror.MirrorRule;
 import org.martlet.common.mirror.MirrorSettings;
 import org.martlet.common.mirror.MirrorTarget;
 import org.martlet.common.mirror.Upstream;
-import org.martlet.common.model.DeviceId;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.ReplicaFault;
@@ -55,9 +50,7 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.common.replication.ListingSummary;
 import org.martlet.common.replication.RowDigest;
 import org.martlet.common.replication.RowSpan;
-import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
-import org.martlet.common.ring.RingHolder;
 import org.martlet.common.runtime.Timing;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.jobs.wiring.Jobs;
@@ -73,7 +66,6 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ClusterCaller;
 import org.martlet.storageservice.copy.NameCopy;
 import org.martlet.storageservice.hold.Hold;
-import org.martlet.storageservice.hold.Holds;
 import org.martlet.storageservice.seal.Encryption;
 import org.martlet.storageservice.wiring.StorageService;
 
@@ -94,11 +86,6 @@ class ImportedRecordsIT extends NodeCase {
 
   ImportedRecordsIT() {
     super("");
-  }
-
-  @Override
-  int format() {
-    return DeviceIdentity.FORMAT_VERSION;
   }
 
   @Override
@@ -688,25 +675,5 @@ class ImportedRecordsIT extends NodeCase {
     }
 
     assertThat(events.toString()).doesNotContain(NAMES);
-  }
-
-  @Test
-  void aListingServerOfAnEarlierReleaseIsNoticed() {
-    receiver.createContext(
-        "/recon",
-        exchange -> {
-          exchange.sendResponseHeaders(404, -1);
-          exchange.close();
-        });
-    RingDevice earlier =
-        RingDevice.of(new DeviceId(0), 1, 1, "127.0.0.1", receiver.getAddress().getPort(), "d0", 1);
-    var containers = new RingHolder(Ring.of(1, List.of(earlier), new int[][] {{0, 0}}, 1));
-    var rings = new ClusterRings(cluster.accountRing(), containers, Map.of());
-
-    var holds =
-        new Holds(
-            service.containers(), holds(), new DeviceFormats(rings, devices.cluster().client()));
-    assertThatThrownBy(holds::mustBeRespected)
-        .hasMessageContaining(earlier.address() + " runs an earlier release");
   }
 }

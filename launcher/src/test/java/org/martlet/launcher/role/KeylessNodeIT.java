@@ -2,7 +2,6 @@ package org.martlet.launcher.role;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,8 +43,6 @@ import org.martlet.common.ring.RingDevice;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.replicator.sweep.HandoverCollector;
 import org.martlet.replicator.sweep.HttpHandoverReports;
-import org.martlet.storageservice.container.BucketImport;
-import org.martlet.storageservice.container.ClusterCaller;
 import picocli.CommandLine;
 
 /// The storage node has no key.
@@ -284,27 +281,5 @@ class KeylessNodeIT extends NodeCase {
         .isEqualTo(404);
     assertThat(devices.askServer(own, HandoverCollector.PATH + "?policy=x").status())
         .isEqualTo(400);
-  }
-
-  @Test
-  void anImportIsRefusedUntilTheUpgradeIsFinalized() {
-    ObjectPath bucket = ObjectPath.container("AUTH_importing", "c");
-    send("PUT", bucket, "");
-    try (var service = ProxyService.storageOfNode(Optional.empty(), cluster, runtime)) {
-      assertThatThrownBy(
-              () ->
-                  service
-                      .imports()
-                      .begin(
-                          new ClusterCaller("-", Instant.now()),
-                          bucket,
-                          "old",
-                          "",
-                          "old",
-                          BucketImport.State.COPYING))
-          .hasMessageContainingAll(
-              "Disks have the format of an earlier release", "martlet finalize");
-      assertThat(service.imports().of(bucket)).isEmpty();
-    }
   }
 }

@@ -169,12 +169,7 @@ abstract class NodeCase {
   void createDevice(String name) throws Exception {
     var id = ServerFiles.cluster(root.resolve("cluster.toml")).id();
     Path device = Files.createDirectories(root.resolve("devices").resolve(name));
-    DeviceIdentity.create(new RealDisk(), device, id, UUID.randomUUID(), format());
-  }
-
-  /// The disk format of new devices.
-  int format() {
-    return 3;
+    DeviceIdentity.create(new RealDisk(), device, id, UUID.randomUUID());
   }
 
   Cluster load(Path file) throws Exception {

@@ -192,7 +192,6 @@ final class ObjectDevices implements AutoCloseable {
                 "c1",
                 "cluster secret",
                 RejoinRule.DEFAULT));
-    store.raiseFormat();
     store.caughtUp(0, CLOCK.instant());
     return store;
   }

@@ -143,8 +143,7 @@ abstract class RewriteCase {
             100,
             SharedMemory.ofHeap(1 << 30),
             keys,
-            new Coding(
-                policies, usual.writer(), usual.reader(), usual.finalization(), misplaced::put));
+            new Coding(policies, usual.writer(), usual.reader(), misplaced::put));
   }
 
   static byte[] content(int size) {

@@ -13,16 +13,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.background.segments.SegmentScan;
 import org.martlet.clusterclient.parts.PartHolds;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.PercentCoding;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.protocol.BackendHeaders;
+import org.martlet.common.protocol.UploadNames;
 import org.martlet.storageservice.OpenUpload;
 import org.martlet.storageservice.Uploads;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.object.ObjectCopy;
 import org.martlet.storageservice.object.Objects.NewObject;
+import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.seal.Encryption;
 
 /// A proxy stands still while it writes the manifest of an upload that has no ledger. Meanwhile,
@@ -33,18 +36,34 @@ class StalledManifestIT extends ScanCase {
 
   private OpenUpload upload;
 
-  @Override
-  int format() {
-    return DeviceIdentity.LEDGER_FORMAT - 1;
-  }
-
   @BeforeEach
   void begin() throws Exception {
-    upload =
-        service.uploads().begin(caller(), path("films/film"), new Headers(), Encryption.BY_DEFAULT);
+    upload = beginWithoutLedger(path("films/film"));
     assertThat(upload.attributes().contains(Attributes.UPLOAD_LEDGER)).isFalse();
     Body body = Body.of(BODY.getBytes(UTF_8));
     service.uploads().put(caller(), upload, 1, body, Optional.empty(), Headers::new);
+  }
+
+  /// Stores the record of an upload as a build before ledgers did. Another upload first creates the
+  /// containers for records and parts.
+  private OpenUpload beginWithoutLedger(ObjectPath path) throws InterruptedException {
+    ObjectPath parts =
+        service
+            .uploads()
+            .begin(caller(), path("films/other"), new Headers(), Encryption.BY_DEFAULT)
+            .parts();
+    String id = "%016x%016x".formatted(now().ticks(), 1);
+    ObjectPath records = UploadNames.uploads(path("films"));
+    plant(
+        ObjectPath.object(
+            records.account(),
+            records.container(),
+            path.object() + UploadNames.END_OF_KEY + id),
+        3,
+        "",
+        Attributes.DLO_MANIFEST,
+        PercentCoding.encodePath(parts.container() + "/" + id + "/"));
+    return service.uploads().find(caller(), Action.PUT_OBJECT, path, id).orElseThrow();
   }
 
   private Uploads.Completion complete(Runnable stall) throws InterruptedException {

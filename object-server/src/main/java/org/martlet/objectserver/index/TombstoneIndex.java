@@ -27,8 +27,8 @@ import org.martlet.objectserver.state.ObjectKey;
 /// The tombstones of an index by the hour of their newest clock, so that those past their time are
 /// read in sequence, and no others.
 ///
-/// Changes keep it up for a policy from the first [IndexChange#indexTombstones] on, which only a
-/// device of format 5 may get. The same method adds the earlier tombstones, piece by piece.
+/// Changes keep it up for a policy from the first [IndexChange#indexTombstones] on.
+/// The same method adds the earlier tombstones, piece by piece.
 ///
 /// - Shape: `docs/internals/disk-format.md`, "Tombstones by time".
 /// - Threads: as [ObjectIndex].
@@ -43,7 +43,6 @@ public final class TombstoneIndex {
 
   private final KeyValueStore store;
   private final ConcurrentMap<Integer, Progress> progress = new ConcurrentHashMap<>();
-  private final OldestTombstones oldest = new OldestTombstones();
 
   TombstoneIndex(KeyValueStore store) {
     this.store = store;
@@ -80,11 +79,6 @@ public final class TombstoneIndex {
   /// Empty if changes do not keep it up for the policy.
   public Optional<Progress> progress(int policy) {
     return Optional.ofNullable(progress.get(policy));
-  }
-
-  /// What takes its place before format 5.
-  public OldestTombstones oldest() {
-    return oldest;
   }
 
   void load() throws KeyValueFault {
@@ -160,7 +154,6 @@ public final class TombstoneIndex {
   /// Its part of one [IndexChange].
   final class Changes {
     private final KeyValueBatch batch;
-    private final Map<Integer, Long> oldestAdded = new HashMap<>();
     private final List<Progress> reached = new ArrayList<>();
 
     Changes(KeyValueBatch batch) {
@@ -168,12 +161,11 @@ public final class TombstoneIndex {
     }
 
     void replace(ObjectKey key, @Nullable IndexEntry before, IndexEntry after) {
-      OptionalLong added = ticksOf(key, after);
-      added.ifPresent(ticks -> oldestAdded.merge(key.policy(), ticks, Math::min));
       if (progress.containsKey(key.policy())) {
         ticksOf(key, before).ifPresent(ticks -> batch.delete(Keys.EXPIRIES, key(key, ticks)));
-        added.ifPresent(
-            ticks -> batch.put(Keys.EXPIRIES, key(key, ticks), EntryCodec.encode(after)));
+        ticksOf(key, after)
+            .ifPresent(
+                ticks -> batch.put(Keys.EXPIRIES, key(key, ticks), EntryCodec.encode(after)));
       }
     }
 
@@ -188,7 +180,6 @@ public final class TombstoneIndex {
 
     /// Call it when the batch is visible.
     void written() {
-      oldestAdded.forEach(oldest::saw);
       reached.forEach(now -> progress.put(now.policy(), now));
     }
   }

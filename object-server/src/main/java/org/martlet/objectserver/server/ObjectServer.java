@@ -49,7 +49,6 @@ import org.martlet.objectserver.server.object.Standings;
 import org.martlet.objectserver.server.peer.DigestExchange;
 import org.martlet.objectserver.server.peer.ExpiringHandler;
 import org.martlet.objectserver.server.peer.ForgetHandler;
-import org.martlet.objectserver.server.peer.FormatHandler;
 import org.martlet.objectserver.server.peer.LateRecords;
 import org.martlet.objectserver.server.peer.MirrorHandler;
 import org.martlet.objectserver.server.peer.PassHandler;
@@ -211,7 +210,6 @@ public final class ObjectServer implements HttpHandler, AutoCloseable {
             new PassHandler(rejoin, surroundings.clock()),
             new QueueHandler(whole),
             new MirrorHandler(whole),
-            new FormatHandler(),
             new ReferenceHandler(primaries, gate, whole)),
         new ReplicationHandler.Incoming(surroundings.bodies(), buffers));
   }

@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.DiskKind;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.SpaceUse;
@@ -54,18 +53,8 @@ public interface DeviceStore extends AutoCloseable {
   /// The identity in `device.json`.
   UUID deviceUuid();
 
-  /// The format in which the device is written. Changes that need another one are refused with
-  /// [MutationOutcome.OldFormat].
+  /// The format in `device.json`: the newest, unless the disk had no room for it at the opening.
   int format();
-
-  /// Raises the format to the newest, durably. Call this only when all servers know that format: an
-  /// older server can no longer open the device.
-  default void raiseFormat() throws StoreFault {
-    raiseFormat(DeviceIdentity.FORMAT_VERSION);
-  }
-
-  /// The same for a format that may be an older one.
-  void raiseFormat(int to) throws StoreFault;
 
   /// Begins a full compaction, unless one is running; never blocks.
   void compactFully();

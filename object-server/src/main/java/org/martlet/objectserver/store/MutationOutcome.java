@@ -37,9 +37,6 @@ public sealed interface MutationOutcome {
   /// Nothing was tried, or the attempt was undone.
   sealed interface Refusal extends MutationOutcome {}
 
-  /// The device is still written in a format that cannot store it.
-  record OldFormat() implements Refusal {}
-
   /// The free space is below a reserve, or the file system is full.
   record InsufficientStorage() implements Refusal {}
 

@@ -30,6 +30,6 @@ public interface NamedBodies {
   /// The oldest notes of replaced bodies after a sequence.
   List<Note> notes(long after, int limit) throws StoreFault;
 
-  /// When the device got its disk format. No coded record here is older.
+  /// When the device was made, or raised to its disk format. It has been in use since then.
   Instant since() throws StoreFault;
 }

@@ -10,21 +10,13 @@ import org.martlet.objectserver.volume.MalformedRecord;
 
 /// A record as devices send it to each other, without its body.
 ///
-/// - Shape: an [Envelope] that says whether there is a body; no listing updates. Before one
-///   of disk format 3 stands [#FORMAT_3].
+/// - Shape: an [Envelope] that says whether there is a body; no listing updates.
 ///
 /// @param bodyCrc CRC-32C of the whole body; 0 for a tombstone
 public record PeerRecord(ObjectRecord record, int bodyCrc) {
-  /// No envelope begins with this byte, so servers from before disk format 3 refuse the record.
-  private static final byte FORMAT_3 = 'E';
-
   public ByteBuffer encode() {
     boolean live = record.state().isLive();
-    ByteBuffer envelope =
-        new Envelope(record, live ? null : BodyLocation.NONE, live ? bodyCrc : 0, 0).encode();
-    return Admission.needsFormat3(record.state())
-        ? ByteBuffer.allocate(1 + envelope.remaining()).put(FORMAT_3).put(envelope).flip()
-        : envelope;
+    return new Envelope(record, live ? null : BodyLocation.NONE, live ? bodyCrc : 0, 0).encode();
   }
 
   /// @param key the key in the sender's request; the caller must check whether the name belongs to
@@ -32,11 +24,9 @@ public record PeerRecord(ObjectRecord record, int bodyCrc) {
   /// @throws IllegalArgumentException with a message for the sender, if this is no record that
   ///     could be stored
   public static PeerRecord decode(ObjectKey key, ByteBuffer bytes) {
-    int mark = bytes.hasRemaining() && bytes.get(bytes.position()) == FORMAT_3 ? 1 : 0;
     Envelope envelope;
     try {
-      envelope =
-          Envelope.decode(key, bytes.slice(bytes.position() + mark, bytes.remaining() - mark));
+      envelope = Envelope.decode(key, bytes.slice());
     } catch (MalformedRecord e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

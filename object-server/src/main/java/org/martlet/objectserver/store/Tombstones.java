@@ -22,7 +22,7 @@ public interface Tombstones {
   /// @param next where to go on; empty at the end
   record Page(List<IndexedObject> tombstones, Optional<String> next) {}
 
-  /// From format 5 on, the first calls make an index by time, and later ones read only that.
+  /// The first calls make an index by time, and later ones read only that.
   ///
   /// @param from the `next` of the page before, also with another mark; empty for the first
   /// @param isOver called from time to time: whether to end early

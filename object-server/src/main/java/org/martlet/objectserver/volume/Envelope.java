@@ -79,12 +79,9 @@ public record Envelope(ObjectRecord record, @Nullable BodyLocation body, int bod
 
   /// Whether a reader of format 1 would think that it is damaged.
   private boolean needsFormat2() {
-    return needsFormat2(record.state()) || body instanceof BodyLocation.InFragments;
-  }
-
-  /// Whether a state can only be written in format 2.
-  public static boolean needsFormat2(ObjectState state) {
-    return !state.registers().isEmpty() || state.data().isMarker();
+    return !record.state().registers().isEmpty()
+        || record.state().data().isMarker()
+        || body instanceof BodyLocation.InFragments;
   }
 
   private static int sizeOf(int pathBytes, int typeBytes, ObjectState state) {

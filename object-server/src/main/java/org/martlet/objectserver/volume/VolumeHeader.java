@@ -33,7 +33,10 @@ record VolumeHeader(
   static final int BYTES = 2 * COPY_BYTES;
 
   private static final long MAGIC = 0x4c4f_5654_4c54_524dL;
-  private static final int MAX_VERSION = 2;
+
+  /// The version of new volumes.
+  static final int MAX_VERSION = 2;
+
   private static final int CRC_OFFSET = COPY_BYTES - Integer.BYTES;
 
   VolumeHeader withCutTo(long end) {

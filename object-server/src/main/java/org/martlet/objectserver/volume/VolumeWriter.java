@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.UUID;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,6 @@ public final class VolumeWriter implements AutoCloseable {
 
   private @Nullable DiskFile file;
   private Seal seal = new Seal(0);
-  private int format;
   private int number;
   private long end;
   private long groupStart;
@@ -49,15 +47,8 @@ public final class VolumeWriter implements AutoCloseable {
   /// @param epoch of this start of the device
   /// @param salts gives an unpredictable number for each volume
   /// @param ticks the time in ticks of 10 µs
-  /// @param format the version for new volumes; it may grow
   public record Settings(
-      UUID device,
-      long limit,
-      DiskKind kind,
-      int epoch,
-      LongSupplier salts,
-      LongSupplier ticks,
-      IntSupplier format) {}
+      UUID device, long limit, DiskKind kind, int epoch, LongSupplier salts, LongSupplier ticks) {}
 
   /// @param last the number of the newest volume, 0 for none
   /// @param lastEnd where it ends, all of it on stable storage
@@ -72,10 +63,9 @@ public final class VolumeWriter implements AutoCloseable {
     this.end = lastEnd;
   }
 
-  /// Begins a group. Creates a new volume if there is none, or if the last one is full or has an
-  /// older format.
+  /// Begins a group. Creates a new volume if there is none, or if the last one is full.
   public void begin() throws IOException {
-    if (file == null || end >= settings.limit() || format != settings.format().getAsInt()) {
+    if (file == null || end >= settings.limit()) {
       roll();
     }
     groupStart = end;
@@ -97,7 +87,7 @@ public final class VolumeWriter implements AutoCloseable {
     }
     VolumeHeader header =
         new VolumeHeader(
-            settings.format().getAsInt(),
+            VolumeHeader.MAX_VERSION,
             number + 1,
             settings.device(),
             settings.salts().getAsLong(),
@@ -109,7 +99,6 @@ public final class VolumeWriter implements AutoCloseable {
     DiskFile next = directory.create(header);
     DiskFile before = file;
     file = next;
-    format = header.version();
     // Before compaction sees the volume as sealed, and may remove it.
     summary.finish();
     summary.begin(header);

@@ -362,7 +362,6 @@ class OutboxIT {
       assertThat(row(refused)).as(method).isEqualTo(later);
       assertThat(RowReport.takenBy(refused.headers())).isEmpty();
     }
-    node.store().raiseFormat();
     Optional<ListingRow> version = row(change("PUT", 3, "X-Backend-Versioned", "true"));
     assertThat(row(change("PUT", 3, "X-Backend-Versioned", "true"))).isPresent().isEqualTo(version);
     assertThat(row(change("PUT", 1, "X-Backend-No-Listing-Update", "yes"))).isEmpty();

@@ -57,7 +57,6 @@ import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.common.replication.ForgetItem;
-import org.martlet.common.replication.FrameHead;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.objectserver.outbox.ListingRows;
@@ -103,7 +102,6 @@ class CodedRecordsIT {
   void start() throws Exception {
     node = new ObjectNode(root);
     node.rings = new Rings(true, false);
-    node.store().raiseFormat();
     node.store().caughtUp(0, node.clock.instant());
   }
 
@@ -381,7 +379,6 @@ class CodedRecordsIT {
     put(body);
     passDeadline();
     byte[] frame = peer("GET", "record?hash=" + HASH, new byte[0]).body();
-    assertThat(frame[FrameHead.BYTES]).as("earlier releases refuse it").isEqualTo((byte) 'E');
     node.faults
         .inject(
             DiskOperation.READ,

@@ -106,16 +106,20 @@ class FaultsIT {
     return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
+  private static void assertLost(Answer answer) {
+    assertThat(answer.status()).isEqualTo(503);
+    assertThat(answer.headers().contains(BackendHeaders.LOST)).isTrue();
+  }
+
   @Test
-  void treatsASmallDamagedCopyAsMissing() throws Exception {
+  void reportsASmallDamagedCopyAsLost() throws Exception {
     put("/a/c/damaged", bytes(4096));
     put("/a/c/whole", bytes(4097));
     damage(bytes(4096), 4000);
 
     Answer damaged = node.send("GET", "/a/c/damaged");
-    assertThat(damaged.status()).isEqualTo(404);
-    assertThat(damaged.headers().get("X-Backend-Timestamp")).isNull();
-    assertThat(node.send("GET", "/a/c/damaged").status()).isEqualTo(404);
+    assertLost(damaged);
+    assertLost(node.send("GET", "/a/c/damaged"));
     assertThat(node.send("GET", "/a/c/whole").body()).isEqualTo(bytes(4097));
     assertThat(put("/a/c/damaged", bytes(4096)).status()).as("repaired").isEqualTo(201);
     assertThat(node.send("GET", "/a/c/damaged").body()).isEqualTo(bytes(4096));
@@ -130,7 +134,9 @@ class FaultsIT {
     assertThat(standing(node.send("GET", "/a/c/damaged"))).isEqualTo(Standing.FILLING);
     assertThat(standing(node.send("HEAD", "/a/c/damaged"))).isEqualTo(Standing.FILLING);
     assertThat(standing(node.send("HEAD", "/a/c/other"))).isEqualTo(Standing.VOTER);
-    assertThat(standing(put("/a/c/damaged", bytes(4096)))).isEqualTo(Standing.FILLING);
+    assertThat(standing(put("/a/c/damaged", bytes(4096))))
+        .as("the loss record has kept the clock")
+        .isEqualTo(Standing.VOTER);
     assertThat(standing(node.send("GET", "/a/c/damaged"))).isEqualTo(Standing.VOTER);
   }
 
@@ -139,14 +145,14 @@ class FaultsIT {
   }
 
   @Test
-  void treatsALargeCopyThatIsDamagedAtItsBeginningAsMissing() throws Exception {
+  void reportsALargeCopyThatIsDamagedAtItsBeginningAsLost() throws Exception {
     put("/a/c/o", bytes(LARGE));
     damage(bytes(LARGE), 100);
 
     assertThat(node.send("GET", "/a/c/o", "Range", "bytes=200000-200001").status())
         .as("another block")
         .isEqualTo(206);
-    assertThat(node.send("GET", "/a/c/o").status()).isEqualTo(404);
+    assertLost(node.send("GET", "/a/c/o"));
   }
 
   @Test
@@ -166,7 +172,7 @@ class FaultsIT {
         throw new AssertionError("a wrong byte left at " + i);
       }
     }
-    assertThat(node.send("HEAD", "/a/c/o").status()).as("quarantined").isEqualTo(404);
+    assertThat(node.send("HEAD", "/a/c/o").headers().contains(BackendHeaders.LOST)).isTrue();
   }
 
   @Test
@@ -193,9 +199,8 @@ class FaultsIT {
         node.send("GET", "/a/c/o", BackendHeaders.VERIFIES, "true", "Range", "bytes=1-1000000");
     assertThat(partOfABlock.headers().contains(BackendHeaders.BLOCK_SUMS)).isFalse();
 
-    assertThat(node.send("GET", "/a/c/o", "Range", "bytes=" + bad + "-" + bad).status())
-        .isEqualTo(404);
-    assertThat(node.send("HEAD", "/a/c/o").status()).as("quarantined").isEqualTo(404);
+    assertLost(node.send("GET", "/a/c/o", "Range", "bytes=" + bad + "-" + bad));
+    assertThat(node.send("HEAD", "/a/c/o").headers().contains(BackendHeaders.LOST)).isTrue();
   }
 
   @Test

@@ -123,7 +123,6 @@ class FragmentsIT {
   @BeforeEach
   void start() throws Exception {
     node = new ObjectNode(root);
-    node.store().raiseFormat();
     connect();
   }
 
@@ -581,18 +580,6 @@ class FragmentsIT {
     assertThat(device.digests(CODED, 12)).isEqualTo(before);
     assertThat(send(REQUESTS.get(encrypted.name().fragment(0))).body())
         .isEqualTo(encrypted.bytes());
-  }
-
-  @Test
-  void aDeviceOfAnOldFormatRefusesAProxyAndFollowsARepair() throws Exception {
-    node.close();
-    node = new ObjectNode(root.resolve("late"));
-    connect();
-    Sample sample = sample(100);
-    assertThat(stream(sample, 100, FragmentRequests.trailers(sample.body()))).isEqualTo(501);
-    assertThat(node.store().format()).isEqualTo(1);
-    store(sample, HOME);
-    assertThat(node.store().format()).isEqualTo(3);
   }
 
   @Test

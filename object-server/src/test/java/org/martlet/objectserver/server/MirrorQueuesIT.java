@@ -49,7 +49,6 @@ class MirrorQueuesIT {
   @BeforeEach
   void start() throws Exception {
     node = new ObjectNode(root);
-    node.store().raiseFormat();
   }
 
   @AfterEach

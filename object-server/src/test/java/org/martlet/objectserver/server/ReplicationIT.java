@@ -330,14 +330,12 @@ class ReplicationIT {
     assertThat(frames).hasSize(1);
     assertThat(frames.getFirst().head().hash()).isEqualTo(hash("o"));
     assertThat(repairs(from, 0)).containsExactly(hash("blob") + " damaged");
-    assertThat(records(from, ALL)).hasSize(1);
+    assertThat(records(from, ALL)).as("with the loss record").hasSize(2);
   }
 
   /// The sender has asked for a body, and so has not judged the loss record that it got instead.
   @Test
   void aLossRecordThatComesAloneReplacesNoEarlierWrite() throws Exception {
-    from.store().raiseFormat();
-    to.store().raiseFormat();
     put(to, "blob", 1, bytes(10));
     put(from, "blob", 2, bytes(3 * ObjectNode.INLINE));
     flip(from, "blobs", 70_000);
@@ -473,8 +471,6 @@ class ReplicationIT {
   /// It is stored as a tombstone, and its row would hide the object.
   @Test
   void aClaimIsToldToNoListing() throws Exception {
-    from.store().raiseFormat();
-    to.store().raiseFormat();
     Instant now = to.clock.instant();
     putAt(from, "claimed", now.minus(Duration.ofDays(2)));
     ask(from, "POST", "in-touch?policy=0&whole=0", new byte[0]);

@@ -50,7 +50,6 @@ class VersionsIT {
   @BeforeEach
   void start() throws Exception {
     node = new ObjectNode(Files.createDirectory(root.resolve("one")));
-    node.store().raiseFormat();
   }
 
   @AfterEach
@@ -80,21 +79,6 @@ class VersionsIT {
 
   private Answer get(String... headers) throws Exception {
     return node.send("GET", "/a/c/o", headers);
-  }
-
-  @Test
-  void aDeviceOfFormat1RefusesWhatItHasNoPlaceForAndSaysWhy() throws Exception {
-    try (ObjectNode old = new ObjectNode(Files.createDirectory(root.resolve("old")))) {
-      Answer answer =
-          old.send(
-              "PUT",
-              "/a/c/o",
-              Body.of(new byte[1]),
-              Headers.of("X-Timestamp", at(1), "Content-Type", "a/b").add(VERSIONED, "true"));
-      assertThat(answer.status()).isEqualTo(501);
-      assertThat(answer.text()).contains("martlet finalize");
-      assertThat(old.send("GET", "/a/c/o").status()).isEqualTo(404);
-    }
   }
 
   /// A proxy of an older release copies all attributes, and tells no ledger.
@@ -526,31 +510,11 @@ class VersionsIT {
       assertThat(listed).hasSize(5);
       byte[] names = NameList.encode(listed.stream().map(RecordEntry::name).toList());
       byte[] frames = ask(node, "POST", "fetch?policy=0", names).body();
-      assertThat(merge(other, frames))
-          .as("a device of format 1 takes its own record only")
-          .containsOnlyOnce(MergeResult.Outcome.MERGED)
-          .contains(MergeResult.Outcome.TRY_LATER);
-      assertThat(other.send("GET", "/a/c/o").text()).isEqualTo("one");
-      assertThat(ask(other, "POST", "format", new byte[0]).text()).contains("\"format\":5");
       assertThat(merge(other, frames)).containsOnly(MergeResult.Outcome.MERGED);
       Answer current = other.send("GET", "/a/c/o");
       assertThat(current.text()).isEqualTo("two");
       assertThat(current.headers().get("X-Backend-Register-Tags")).isEqualTo("a=1");
       assertThat(digests(other)).isEqualTo(digests(node));
-    }
-  }
-
-  @Test
-  void aNewDiskGetsItsFormatWithTheFirstEncryptedReplica() throws Exception {
-    put(1, "ciphertext", Attributes.CRYPTO, "key");
-    ObjectHash hash = new PathHasher("", "test").hash(ObjectPath.object("a", "c", "o"));
-    Answer page =
-        ask(node, "GET", "records?policy=0&limit=2&from=" + hash + "&to=" + hash, new byte[0]);
-    byte[] names = NameList.encode(List.of(RecordList.decode(page.body()).getFirst().name()));
-    try (ObjectNode other = new ObjectNode(Files.createDirectory(root.resolve("two")))) {
-      assertThat(merge(other, ask(node, "POST", "fetch?policy=0", names).body()))
-          .containsExactly(MergeResult.Outcome.MERGED);
-      assertThat(ask(other, "GET", "format", new byte[0]).text()).contains("\"format\":3");
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.CrashChoice;
@@ -49,8 +48,7 @@ class RecordFormatTest {
     return new VolumeWriter(
         directory,
         volumes,
-        new VolumeWriter.Settings(
-            DEVICE, limit, DiskKind.SSD, 1, () -> 0x1234_5678_9abcL, () -> 1, () -> 1),
+        new VolumeWriter.Settings(DEVICE, limit, DiskKind.SSD, 1, () -> 0x1234_5678_9abcL, () -> 1),
         last,
         lastEnd);
   }
@@ -204,14 +202,9 @@ class RecordFormatTest {
 
   /// Without its successor, which compaction may remove, a volume ends where its file does.
   @Test
-  void aVolumeThatANewFormatEndsKeepsNoZerosEvenAfterAPowerCut() throws IOException {
-    AtomicInteger format = new AtomicInteger(1);
-    VolumeWriter.Settings settings =
-        new VolumeWriter.Settings(DEVICE, 1 << 20, DiskKind.SSD, 1, () -> 1, () -> 1, format::get);
-    writer = new VolumeWriter(directory, volumes, settings, 0, 0);
+  void aVolumeThatIsEndedEarlyKeepsNoZerosEvenAfterAPowerCut() throws IOException {
     RecordLocation last = appendSmallGroups(ZerosAhead.GROUPS_IN_A_ROW);
-    format.set(2);
-    append(100);
+    writer.beginVolume();
     CrashDisk after = disk.crash(CrashChoice.keepNothing(), new PowerSwitch());
     assertThat(after.contents().get(directory.path(1))).hasSize((int) last.end());
   }

@@ -53,7 +53,6 @@ public record AdminErrors(AdminTable table) {
           case DENIED -> ApiCode.ACCESS_DENIED;
           case MISSING, GONE -> ApiCode.NOT_FOUND;
           case CONFLICT -> ApiCode.CONFLICT;
-          case OLD_FORMAT -> ApiCode.NOT_IMPLEMENTED;
           case FULL -> ApiCode.INSUFFICIENT_STORAGE;
           default -> ApiCode.UNAVAILABLE;
         };

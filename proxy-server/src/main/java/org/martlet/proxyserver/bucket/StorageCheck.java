@@ -63,7 +63,7 @@ public final class StorageCheck {
       return None.NONE;
     } catch (Failure failure) {
       throw switch (failure.kind()) {
-        case INVALID, DENIED, OLD_FORMAT -> new ApiException(409, String.valueOf(failure.text()));
+        case INVALID, DENIED -> new ApiException(409, String.valueOf(failure.text()));
         default ->
             new ApiException(503, "The bucket cannot be read now: try again.").because(failure);
       };

@@ -35,7 +35,7 @@ final class JobJson {
         switch (failure.kind()) {
           case INVALID -> 400;
           case DENIED -> 403;
-          case CONFLICT, OLD_FORMAT -> 409;
+          case CONFLICT -> 409;
           default -> 503;
         },
         Objects.requireNonNullElse(failure.text(), "Too few storage servers answer. Try again."));

@@ -57,19 +57,12 @@ final class Buckets {
 
   private final Containers containers;
   private final BucketNames names;
-  private final LockSetting locks;
   private final Grantees grantees;
   private final String region;
 
-  Buckets(
-      Containers containers,
-      BucketNames names,
-      LockSetting locks,
-      Grantees grantees,
-      String region) {
+  Buckets(Containers containers, BucketNames names, Grantees grantees, String region) {
     this.containers = containers;
     this.names = names;
-    this.locks = locks;
     this.grantees = grantees;
     this.region = region;
   }
@@ -124,8 +117,7 @@ final class Buckets {
       containers.putAgain(request.caller(), bucket, attributes);
     } else {
       if (wantsLock(request)) {
-        int index = policy.map(StoragePolicy::index).orElseGet(containers::usualPolicy);
-        locks.begin(request.caller(), bucket, index, attributes);
+        LockSetting.begin(attributes);
       }
       attributes.addAll(settings);
       claim(request, bucket);

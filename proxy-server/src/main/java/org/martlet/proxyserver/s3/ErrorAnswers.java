@@ -119,7 +119,6 @@ final class ErrorAnswers {
       case WRONG_DIGEST -> ErrorCode.BAD_DIGEST;
       case CLIENT_TOO_SLOW -> ErrorCode.REQUEST_TIMEOUT;
       case CLIENT_GONE -> ErrorCode.INCOMPLETE_BODY;
-      case OLD_FORMAT -> ErrorCode.NOT_IMPLEMENTED;
       case UNAVAILABLE -> ErrorCode.SERVICE_UNAVAILABLE;
       case FULL -> ErrorCode.INSUFFICIENT_STORAGE;
     };

@@ -66,10 +66,7 @@ final class OperationTable {
       Rules rules) {
     this.containers = services.containers();
     ObjectLayers layers = services.layers();
-    LockSetting lockSetting = new LockSetting(containers, layers.versions());
-    this.buckets =
-        new Buckets(
-            containers, services.names(), lockSetting, services.grantees(), config.region());
+    this.buckets = new Buckets(containers, services.names(), services.grantees(), config.region());
     this.acls = new AclRequests(containers, layers.acls(), services.grantees());
     LifecycleHeaders lifecycle = new LifecycleHeaders(containers::info);
     this.writes =
@@ -113,15 +110,14 @@ final class OperationTable {
         new SettingRequests(
             containers,
             new BucketLifecycle(containers, layers.classes()),
-            new Inventories(containers, services.access(), layers.versions(), encryption),
+            new Inventories(containers, services.access(), encryption),
             services.replication(),
             encryption);
-    this.notifications =
-        new Notifications(containers, layers.versions(), services.eventReceivers());
+    this.notifications = new Notifications(containers, services.eventReceivers());
     this.settings = new Settings(containers, config.region());
-    this.versioning = new VersioningSetting(containers, layers.versions());
+    this.versioning = new VersioningSetting(containers);
     this.peers = services.peers();
-    this.locks = new LockRequests(lockSetting, layers.locks());
+    this.locks = new LockRequests(new LockSetting(containers), layers.locks());
   }
 
   Response answer(S3Request request) throws IOException, InterruptedException {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
-import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.Versioning;
@@ -14,7 +13,6 @@ import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
 import org.martlet.proxyserver.front.RequestFlags;
 import org.martlet.storageservice.Archive;
-import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.Failure;
@@ -34,11 +32,9 @@ public final class ContainerController implements Controller {
   private final Constraints constraints;
   private final AclCleaner aclCleaner;
   private final boolean allowsArchives;
-  private final VersionKeeping versions;
   private final ForeignIds ids;
 
   /// @param allowsArchives whether containers may keep earlier versions in another container
-  /// @param versions whether containers may keep versions themselves
   public ContainerController(
       Containers containers,
       ListingAnswers listings,
@@ -46,7 +42,6 @@ public final class ContainerController implements Controller {
       Constraints constraints,
       AclCleaner aclCleaner,
       boolean allowsArchives,
-      VersionKeeping versions,
       ForeignIds ids) {
     this.containers = containers;
     this.listings = listings;
@@ -54,14 +49,7 @@ public final class ContainerController implements Controller {
     this.constraints = constraints;
     this.aclCleaner = aclCleaner;
     this.allowsArchives = allowsArchives;
-    this.versions = versions;
     this.ids = ids;
-  }
-
-  /// Tells whether the storage servers of a container can keep versions.
-  @FunctionalInterface
-  public interface VersionKeeping {
-    boolean isPossible(Caller caller, ObjectPath container, int policy) throws InterruptedException;
   }
 
   /// Converts an ACL to its stored form.
@@ -153,8 +141,7 @@ public final class ContainerController implements Controller {
   private Response put(RequestContext request) throws InterruptedException {
     Headers attributes = attributes(request);
     Optional<StoragePolicy> policy = policy(request);
-    VersioningHeaders.change(
-        request, containers, policy.orElseGet(policies::byDefault), versions, attributes);
+    VersioningHeaders.change(request, containers, attributes);
     SwiftCaller caller = new SwiftCaller(request);
 
     boolean isNew = containers.put(caller, request.path(), attributes, policy);
@@ -163,7 +150,7 @@ public final class ContainerController implements Controller {
 
   private Response post(RequestContext request) throws InterruptedException {
     Headers attributes = attributes(request);
-    VersioningHeaders.change(request, containers, policies.byDefault(), versions, attributes);
+    VersioningHeaders.change(request, containers, attributes);
     SwiftCaller caller = new SwiftCaller(request);
 
     containers.update(caller, request.path(), attributes);

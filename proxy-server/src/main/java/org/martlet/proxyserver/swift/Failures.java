@@ -31,7 +31,6 @@ public final class Failures {
           case TOO_LARGE, OVER_QUOTA -> 413;
           case WRONG_DIGEST -> 422;
           case CLIENT_GONE -> 499;
-          case OLD_FORMAT -> 501;
           case UNAVAILABLE -> 503;
           case FULL -> 507;
         };

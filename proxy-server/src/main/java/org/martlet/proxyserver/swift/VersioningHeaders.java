@@ -2,7 +2,6 @@ package org.martlet.proxyserver.swift;
 
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.Headers;
-import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.protocol.Versioning;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.proxyserver.front.RequestContext;
@@ -21,14 +20,8 @@ final class VersioningHeaders {
 
   /// Adds a request's changes to the attributes of a container.
   ///
-  /// @param policy the storage policy of a new container
   /// @param attributes the request's other changes, with those of versioned writes
-  static void change(
-      RequestContext request,
-      Containers containers,
-      StoragePolicy policy,
-      ContainerController.VersionKeeping versions,
-      Headers attributes)
+  static void change(RequestContext request, Containers containers, Headers attributes)
       throws InterruptedException {
     @Nullable String value = request.headers().get(ENABLED);
     boolean setsArchive = Archive.of(ContainerInfo.of(attributes)).isPresent();
@@ -58,21 +51,7 @@ final class VersioningHeaders {
     if (!isWanted && container.mirrors().needVersioning()) {
       throw new ApiException(409, "Replication from or to this container needs versioning.");
     }
-    boolean isPossible =
-        ContainerVersioning.of(container) != Versioning.NEVER
-            || versions.isPossible(
-                new SwiftCaller(request),
-                request.path(),
-                container.exists() ? container.policy() : policy.index());
-    if (isWanted && !isPossible) {
-      throw new ApiException(
-          503,
-          "The storage servers keep no versions now: too few answer, or their devices have disk"
-              + " format 1, which 'martlet finalize' ends.");
-    }
-    if (isPossible) {
-      ContainerVersioning.addTo(isWanted ? Versioning.ON : Versioning.SUSPENDED, attributes);
-    }
+    ContainerVersioning.addTo(isWanted ? Versioning.ON : Versioning.SUSPENDED, attributes);
   }
 
   private static ApiException bothKinds() {

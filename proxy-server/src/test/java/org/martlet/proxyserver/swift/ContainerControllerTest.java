@@ -46,7 +46,6 @@ class ContainerControllerTest {
         Constraints.defaults(),
         ContainerAcl::clean,
         true,
-        (caller, container, policy) -> policy == 1,
         ForeignIds.NONE);
   }
 
@@ -94,7 +93,7 @@ class ContainerControllerTest {
   }
 
   @Test
-  void versionsAreKeptWhereTheServersCanDoIt() throws Exception {
+  void versioningIsSwitchedOnAndOff() throws Exception {
     accountExists();
     servers.answer("HEAD", CONTAINER, 404);
     servers.answer("PUT", CONTAINER, 201);
@@ -103,11 +102,6 @@ class ContainerControllerTest {
     assertThat(servers.lastAsked().headers().get(name)).isEqualTo("true");
     ask("PUT", "", "X-Versions-Enabled", "false", "X-Storage-Policy", "silver");
     assertThat(servers.lastAsked().headers().get(name)).isEqualTo("false");
-    ask("PUT", "", "X-Versions-Enabled", "false");
-    assertThat(servers.lastAsked().headers().contains(name)).isFalse();
-    Response refusal = ask("PUT", "", "X-Versions-Enabled", "true");
-    assertThat(refusal.status()).isEqualTo(503);
-    assertThat(Requests.text(refusal)).contains("martlet finalize");
   }
 
   @ParameterizedTest

@@ -72,8 +72,7 @@ public record PeerRequest(byte[] message, Body body) {
     }
     if (reply.status() == 501) {
       throw reply.fault(
-          SourceFault.Kind.REFUSED,
-          "the destination cannot take replicas yet: upgrade it, and run 'martlet finalize' there");
+          SourceFault.Kind.REFUSED, "the destination cannot take replicas yet: upgrade it");
     }
     // A site of protocol 1 cannot read the header, and names it in its error.
     if (reply.status() == 400 && ErrorReply.of(reply).message().startsWith(FRAME)) {

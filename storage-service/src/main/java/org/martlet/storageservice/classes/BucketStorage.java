@@ -36,7 +36,6 @@ public final class BucketStorage {
       throw new Failure(Failure.Plain.MISSING);
     }
     StoragePolicy policy = policies.find(name).orElseThrow(() -> unknown(name));
-    classes.mustBeFinalized();
     classes.mustTake(bucket, policy);
     return policy;
   }

@@ -3,7 +3,6 @@ package org.martlet.storageservice.classes;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
@@ -40,19 +39,15 @@ public final class StorageClasses {
   private final StoragePolicies policies;
   private final ObjectAccess access;
   private final BiFunction<Integer, StoragePolicy, Optional<String>> weakness;
-  private final BooleanSupplier isFinalized;
 
   /// @param weakness why records in the policy of an index are too few for bodies in another one
-  /// @param isFinalized whether all devices have disk format 3
   public StorageClasses(
       StoragePolicies policies,
       ObjectAccess access,
-      BiFunction<Integer, StoragePolicy, Optional<String>> weakness,
-      BooleanSupplier isFinalized) {
+      BiFunction<Integer, StoragePolicy, Optional<String>> weakness) {
     this.policies = policies;
     this.access = access;
     this.weakness = weakness;
-    this.isFinalized = isFinalized;
   }
 
   /// The class that an object shows if its writer has named this one.
@@ -65,7 +60,7 @@ public final class StorageClasses {
     if (policy.isEmpty() && !OF_AMAZON.contains(name)) {
       throw new StorageClassFailure(name, offer());
     }
-    return policy.filter(any -> isFinalized.getAsBoolean());
+    return policy;
   }
 
   /// The class to store with an object of this bucket; empty if the name has no effect.
@@ -92,7 +87,6 @@ public final class StorageClasses {
 
   /// Returns if lifecycle rules can move objects of this bucket to that class.
   public void mustAdmitTransition(ObjectPath bucket, String name) {
-    mustBeFinalized();
     if (admit(bucket, name).isEmpty()) {
       throw new StorageClassFailure(name, offer());
     }
@@ -102,7 +96,6 @@ public final class StorageClasses {
   ///
   /// @param records the index of the policy with which the bucket is created
   public void mustTakeLater(ObjectPath bucket, int records, StoragePolicy policy) {
-    mustBeFinalized();
     Optional<Failure> refusal = refusal(bucket, records, policy);
     if (refusal.isPresent()) {
       throw refusal.get();
@@ -122,16 +115,6 @@ public final class StorageClasses {
         .flatMap(policy -> policy.storageClass().stream())
         .map(name -> ", " + name)
         .collect(Collectors.joining("", "This cluster has " + StoragePolicy.STANDARD, "."));
-  }
-
-  /// Returns unless servers of an earlier release may still run.
-  public void mustBeFinalized() {
-    if (!isFinalized.getAsBoolean()) {
-      throw new Failure(
-          Failure.Kind.OLD_FORMAT,
-          "Transitions and changes of a storage policy need disk format 3 on all devices."
-              + " The cluster's operator upgrades all servers, and then runs 'martlet finalize'.");
-    }
   }
 
   /// Returns if a policy can take bodies of this bucket. That of its records always can.

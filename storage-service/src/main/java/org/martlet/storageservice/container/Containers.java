@@ -265,7 +265,7 @@ public final class Containers {
   }
 
   /// The storage policy for new containers that name none.
-  public int usualPolicy() {
+  private int usualPolicy() {
     return policies.byDefault().index();
   }
 

@@ -9,7 +9,8 @@ import org.martlet.common.model.ObjectPath;
 ///
 /// It has no stack trace: the cause is the request or the servers, not a bug.
 public sealed class Failure extends RuntimeException
-    permits UnreadCopyFailure,
+    permits ClearMetadataFailure,
+        UnreadCopyFailure,
         DeletedContainerFailure,
         ConditionFailure,
         CustomerKeyFailure,
@@ -62,10 +63,7 @@ public sealed class Failure extends RuntimeException
     /// Too few servers agreed or answered. A later attempt may succeed.
     UNAVAILABLE,
     /// The disks are full.
-    FULL,
-
-    /// The devices have an old format that cannot store it.
-    OLD_FORMAT
+    FULL
   }
 
   /// The kinds that need no reason. None of them is a server error.
@@ -152,14 +150,6 @@ public sealed class Failure extends RuntimeException
             + " Delete objects or their versions, or ask its operator to free space or add disks.");
   }
 
-  /// `OLD_FORMAT`, with what the operator can do.
-  public static Failure oldFormat() {
-    return new Failure(
-        Kind.OLD_FORMAT,
-        "The cluster's devices have an older disk format, which cannot store this."
-            + " The cluster's operator can change that with 'martlet finalize'.");
-  }
-
   /// The failure for a status on which storage servers agreed.
   ///
   /// @param step what they were asked for, such as "reading the object"
@@ -174,7 +164,7 @@ public sealed class Failure extends RuntimeException
       case 413 -> new Failure(Plain.TOO_LARGE);
       case 422 -> new Failure(Plain.WRONG_DIGEST);
       case 499 -> new Failure(Plain.CLIENT_GONE);
-      case 501 -> oldFormat();
+      case 501 -> new ClearMetadataFailure();
       case 507 -> full();
       default -> unavailable(step + " ended with " + status);
     };
@@ -189,7 +179,7 @@ public sealed class Failure extends RuntimeException
       case RIVAL -> new Failure(Plain.RIVAL);
       case UNAVAILABLE -> unavailable("the primaries have not agreed", refusal);
       case FULL -> full();
-      case OLD_FORMAT -> oldFormat();
+
       case OLD_SERVERS ->
           new Failure(
               Kind.UNAVAILABLE, "Object Lock needs storage servers that are all of this release.");

@@ -80,10 +80,6 @@ public final class Imports {
           ? open
           : store(caller, bucket, open.in(state));
     }
-    // An import opens thousands of buckets, and each could wait for a silent server.
-    if (holds.earliest(Hold.OPEN, 1).isEmpty()) {
-      holds.mustBeRespected();
-    }
     Timestamp floor = known.isPresent() ? known.get().floor() : containers.creation(caller, bucket);
     boolean lockable =
         known.map(BucketImport::lockable).orElse(ObjectLockConfiguration.of(container).isPresent());

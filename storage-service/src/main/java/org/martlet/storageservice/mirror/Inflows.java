@@ -63,7 +63,6 @@ public record Inflows(Containers containers, Holds holds) {
       throw new Failure(
           Failure.Kind.INVALID, "The destination receives from " + MAX + " buckets already.");
     }
-    holds.mustBeRespected();
     holds.add(Hold.of(bucket, inflow, Timestamp.of(caller.at())));
     containers.update(caller, bucket, cleared(inflow).set(inflow.name(), inflow.text()));
   }

@@ -213,9 +213,7 @@ public final class Mirrors {
       throws SourceFault, InterruptedException {
     boolean begins =
         find(bucket, mirror.id()).filter(old -> old.round() == mirror.round()).isEmpty();
-    if (begins) {
-      holds.mustBeRespected();
-    }
+
     Mirror opened = mirror.withTargetId(mirroring.to(mirror).open(caller, bucket, mirror));
     if (begins) {
       holds.add(Hold.of(bucket, mirror, Timestamp.of(caller.at())));

@@ -84,7 +84,6 @@ final class CodedWrites {
             why -> {
               throw new Failure(Failure.Kind.INVALID, why);
             });
-    require(coding.isFinalized(), "Fragments need disk format 3: run 'martlet finalize'.");
     require(!isLikelyRefused(records, target, object), "The condition does not hold.");
     requireMajority(target);
     var body =

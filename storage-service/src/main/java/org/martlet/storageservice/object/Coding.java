@@ -1,9 +1,7 @@
 package org.martlet.storageservice.object;
 
-import com.google.common.base.Ticker;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.StorageCluster;
@@ -19,7 +17,6 @@ import org.martlet.common.protocol.Consistency;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
-import org.martlet.storageservice.container.Finalization;
 
 /// What a proxy needs to keep bodies apart from their records.
 ///
@@ -29,7 +26,6 @@ public record Coding(
     BodyPolicies policies,
     FragmentWriter writer,
     FragmentReader reader,
-    Finalization finalization,
     BiConsumer<ObjectPath, Timestamp> misplaced) {
   /// For a cluster with one replicated policy.
   public static Coding none(StorageCluster cluster, ObjectAccess access) {
@@ -40,13 +36,7 @@ public record Coding(
         new BodyPolicies(StoragePolicies.single(Consistency.AVAILABLE), access),
         new FragmentWriter(cluster, tools, InstantSource.system(), new Random()),
         new FragmentReader(cluster, tools.codecs(), tools.times()),
-        new Finalization(OptionalInt::empty, Ticker.systemTicker()),
         (path, written) -> {});
-  }
-
-  /// Whether devices can store fragments and storage classes. May block.
-  public boolean isFinalized() {
-    return finalization.isDone();
   }
 
   /// Why records of one policy cannot have their bodies in another; empty if they can.

@@ -177,16 +177,8 @@ public final class CodingStore implements BodyStore {
   }
 
   private NewObject storable(NewObject wanted) {
-    Headers attributes = wanted.attributes();
-    mustNotBeCoded(attributes);
-    if (attributes.contains(Attributes.STORAGE_CLASS) && !coding.isFinalized()) {
-      if (!fallsBack) {
-        throw new FragmentsAway("Storage classes need disk format 3: run 'martlet finalize'.");
-      }
-      attributes = attributes.copy().remove(Attributes.STORAGE_CLASS);
-    }
+    mustNotBeCoded(wanted.attributes());
     return wanted
-        .with(attributes, wanted.etag())
         .onlyIf(wanted.condition().map(Uncoded::new))
         .withLater(
             () -> {

@@ -21,7 +21,7 @@ public record DefaultEncryption(ObjectAccess access, ScopeKeys keys) {
       case KMS -> new Encryption.Kms(setting.kmsKeyId(), Optional.empty(), setting.hasBucketKey());
       case SERVER_KEY -> Encryption.SERVER_KEY;
       case DISKS ->
-          keys.encryptsAll() || keys.canEncrypt() ? Encryption.SERVER_KEY : Encryption.NONE;
+          keys.encryptsAll() || keys.isConfigured() ? Encryption.SERVER_KEY : Encryption.NONE;
       case NONE -> keys.encryptsAll() ? Encryption.SERVER_KEY : Encryption.NONE;
     };
   }

@@ -8,6 +8,7 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.Attributes;
 import org.martlet.common.runtime.TimestampSource;
+import org.martlet.storageservice.container.ClearMetadataFailure;
 import org.martlet.storageservice.container.CustomerKeyFailure;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.Payer;
@@ -110,8 +111,8 @@ public final class EncryptingStore implements BodyStore {
     for (int attempt = 0; attempt < POSTS; attempt++) {
       try {
         return postOnto(target, metadata, stored);
-      } catch (Failure refused) {
-        if (isEncrypted(stored) || refused.kind() != Failure.Kind.OLD_FORMAT) {
+      } catch (ClearMetadataFailure refused) {
+        if (isEncrypted(stored)) {
           throw refused;
         }
         Optional<Timestamp> before = stored.map(found -> found.head().data());

@@ -1,15 +1,11 @@
 package org.martlet.storageservice.object;
 
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.common.http.Headers;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Register;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Effect;
-import org.martlet.storageservice.container.PublicAcl;
 import org.martlet.storageservice.policy.Action;
 
 /// Reads and changes the ACLs of single objects, which are written like a container's for reading.
@@ -18,15 +14,11 @@ import org.martlet.storageservice.policy.Action;
 ///
 /// An ACL belongs to one body: a new body has none, or its own.
 ///
-/// - Errors: see [Objects]; `OLD_FORMAT` if devices cannot store ACLs yet; `INVALID` for a link,
-///   whose owner need not own the target.
+/// - Errors: see [Objects]; `INVALID` for a link, whose owner need not own the target.
 /// - Threads: any; blocks.
 public final class ObjectAcls {
   private final ObjectRegisters registers;
   private final ObjectAccess access;
-
-  /// Policies whose devices are known to store ACLs. They never lose that ability.
-  private final Set<Integer> kept = ConcurrentHashMap.newKeySet();
 
   public ObjectAcls(ObjectRegisters registers, ObjectAccess access) {
     this.registers = registers;
@@ -35,28 +27,10 @@ public final class ObjectAcls {
 
   /// Adds an ACL to a new object.
   ///
-  /// [PublicAcl#NOBODY] is left out if the container is closed and devices cannot store ACLs.
-  ///
   /// @param attributes of the new object
-  public void add(Caller caller, ObjectPath path, String acl, Headers attributes)
-      throws InterruptedException {
+  public void add(ObjectPath path, String acl, Headers attributes) {
     access.containerOf(path).mayHave(acl);
-    if (!acl.equals(PublicAcl.NOBODY) || isOpen(path) || areKept(caller, path)) {
-      attributes.set(Register.ACL.header(), acl);
-    }
-  }
-
-  private boolean isOpen(ObjectPath path) {
-    String acl = PublicAcl.withoutS3Grants(access.containerOf(path).readAcl());
-    return Arrays.stream(acl.split(",")).anyMatch(PublicAcl::isOfPublic);
-  }
-
-  private boolean areKept(Caller caller, ObjectPath path) throws InterruptedException {
-    int policy = access.containerOf(path).policy();
-    if (!kept.contains(policy) && registers.areKept(caller, path, policy)) {
-      kept.add(policy);
-    }
-    return kept.contains(policy);
+    attributes.set(Register.ACL.header(), acl);
   }
 
   /// The ACL of an object that was read; empty if it has none.

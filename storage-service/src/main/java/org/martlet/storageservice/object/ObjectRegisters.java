@@ -10,7 +10,6 @@ import org.martlet.common.protocol.ObjectHead;
 import org.martlet.common.protocol.Register;
 import org.martlet.common.protocol.RemovalIntent;
 import org.martlet.common.protocol.VersionId;
-import org.martlet.common.protocol.Versioning;
 import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
@@ -23,7 +22,7 @@ import org.martlet.storageservice.policy.Action;
 ///
 /// A link has no registers of its own, except ACLs: requests apply to its target.
 ///
-/// - Errors: see [Objects]; `OLD_FORMAT` if devices cannot store them yet.
+/// - Errors: see [Objects].
 /// - Threads: any; blocks.
 public final class ObjectRegisters {
   /// The registers that can be set together with a lock.
@@ -40,11 +39,6 @@ public final class ObjectRegisters {
     this.writer = writer;
   }
 
-  /// Whether a new object has any registers.
-  static boolean areIn(Headers attributes) {
-    return ALL.stream().anyMatch(attributes::contains);
-  }
-
   /// Copies all registers to an object that replaces the source.
   public static void keep(Headers source, Headers copy) {
     for (String register : ALL) {
@@ -52,20 +46,6 @@ public final class ObjectRegisters {
       if (!value.isEmpty()) {
         copy.set(register, value);
       }
-    }
-  }
-
-  /// Whether the devices of a container can store registers.
-  boolean areKept(Caller caller, ObjectPath object, int policy) throws InterruptedException {
-    try {
-      writer.requireFormat2(
-          new ObjectTarget(object, policy, caller.transactionId(), false, Versioning.NEVER));
-      return true;
-    } catch (Failure failure) {
-      if (failure.kind() == Failure.Kind.OLD_FORMAT) {
-        return false;
-      }
-      throw failure;
     }
   }
 

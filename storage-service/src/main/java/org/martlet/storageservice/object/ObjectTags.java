@@ -14,7 +14,7 @@ import org.martlet.storageservice.policy.Action;
 ///
 /// A link has no tags of its own: requests apply to its target.
 ///
-/// - Errors: see [Objects]; `OLD_FORMAT` if devices cannot store tags yet.
+/// - Errors: see [Objects].
 /// - Threads: any; blocks.
 public final class ObjectTags {
   private final ObjectRegisters registers;

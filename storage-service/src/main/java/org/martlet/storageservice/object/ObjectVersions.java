@@ -218,26 +218,4 @@ public final class ObjectVersions {
     access.afterChange(target);
     return found.attributes();
   }
-
-  /// Returns if the storage servers of a container can keep versions.
-  ///
-  /// @throws Failure `OLD_FORMAT` if their devices cannot store them
-  public void mustBeKept(Caller caller, ObjectPath container, int policy)
-      throws InterruptedException {
-    ObjectPath none =
-        ObjectPath.object(container.account(), String.valueOf(container.container()), "-");
-    writer.requireFormat2(
-        new ObjectTarget(none, policy, caller.transactionId(), false, Versioning.NEVER));
-  }
-
-  /// Whether the storage servers of a container can keep versions.
-  public boolean canBeKept(Caller caller, ObjectPath container, int policy)
-      throws InterruptedException {
-    try {
-      mustBeKept(caller, container, policy);
-      return true;
-    } catch (Failure failure) {
-      return false;
-    }
-  }
 }

@@ -2,8 +2,6 @@ package org.martlet.storageservice.object;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.martlet.clusterclient.backend.BackendAnswer;
 import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.clusterclient.backend.ExclusiveWrites.Claim;
@@ -39,10 +37,6 @@ import org.martlet.storageservice.object.Objects.Deleted;
 /// - Durability: a success means what [org.martlet.clusterclient.quorum.WriteDecision] says.
 /// - Threads: any; blocks.
 public final class ObjectWriter {
-  /// The name of a version that is older than all others.
-  private static final VersionId NO_MOMENT =
-      new VersionId(Timestamp.ofTicks(Timestamp.TICKS_PER_SECOND));
-
   /// How often a change of metadata or registers reads the object again.
   private static final int AMENDS_AGAIN = 4;
 
@@ -51,9 +45,6 @@ public final class ObjectWriter {
   private final PlainWriter plain;
   private final ExclusiveWriter exclusive;
   private final TimestampSource timestamps;
-
-  /// Policies whose devices are known to store versions and tags. They never lose that ability.
-  private final Set<Integer> withFormat2 = ConcurrentHashMap.newKeySet();
 
   public ObjectWriter(
       StorageCluster cluster,
@@ -91,12 +82,11 @@ public final class ObjectWriter {
   Timestamp put(
       ObjectTarget target, Put put, Optional<WriteCondition> condition, Round.Delivery body)
       throws InterruptedException {
-    boolean isStreamed = put.transfer().hasTrailers();
     if (condition.isPresent()) {
       return exclusively(
           target,
           condition.get(),
-          !isStreamed,
+          !put.transfer().hasTrailers(),
           claim -> {
             BackendRequest request = claimed(target, claim, condition.get(), put);
             if (body.herald().isPresent()) {
@@ -105,10 +95,6 @@ public final class ObjectWriter {
             Round round = new Round.Claimed(cluster.exclusiveWrites(), claim, request);
             return new Sent<>(claim.at(), body.in(round));
           });
-    }
-    if (isStreamed && ObjectRegisters.areIn(put.attributes())) {
-      // Devices would report this only after they have received the whole body.
-      requireFormat2(target);
     }
     Write write =
         target.copyAt().isPresent()
@@ -125,29 +111,6 @@ public final class ObjectWriter {
         command instanceof Put ? target.creationEvent() : target.deletionEvent();
     return target.request(
         claim.change(command).withEvent(event).withIfDeleteAt(condition.deleteAt()));
-  }
-
-  /// Returns if devices have disk format 2, which stores versions and tags. It tries to change a
-  /// version that cannot exist: only a device that can store versions answers that it is missing.
-  ///
-  /// @throws Failure `OLD_FORMAT` if they cannot
-  void requireFormat2(ObjectTarget target) throws InterruptedException {
-    if (withFormat2.contains(target.policy())) {
-      return;
-    }
-    try {
-      Post none = new Post(Optional.of(NO_MOMENT), new Headers());
-      Write write = plain.above(Timestamp.ZERO, target, none);
-      succeeded(write, write.send(Body::empty));
-    } catch (Failure failure) {
-      if (failure.kind() != Failure.Kind.MISSING) {
-        throw failure;
-      }
-      withFormat2.add(target.policy());
-      return;
-    }
-    // Servers without versioning would have changed the object itself.
-    throw Failure.oldFormat();
   }
 
   /// Replaces an object's metadata.
@@ -183,7 +146,6 @@ public final class ObjectWriter {
   /// @param asCurrent whether the client has named no version
   void setRegisters(ObjectTarget target, SetRegisters set, ObjectHead seen, boolean asCurrent)
       throws InterruptedException {
-    requireFormat2(target);
     amend(target, set, set.version(), seen, asCurrent);
   }
 

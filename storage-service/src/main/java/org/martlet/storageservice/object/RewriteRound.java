@@ -36,7 +36,7 @@ record RewriteRound(
   static ReplicatedStore.Rounds of(StorageCluster cluster, ObjectHead read) {
     String state = read.attributes().get(BackendHeaders.STATE);
     if (state == null) {
-      throw Failure.oldFormat();
+      throw Failure.unavailable("the device has not told the state of the object");
     }
     return (target, put, condition, delivery) -> {
       DeviceCommand rewrite =

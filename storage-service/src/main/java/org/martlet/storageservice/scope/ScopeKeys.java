@@ -36,11 +36,6 @@ public interface ScopeKeys {
   /// Whether there is a master key, so that new objects can be encrypted.
   boolean isConfigured();
 
-  /// Whether there is a master key, and the devices can store encrypted objects.
-  default boolean canEncrypt() {
-    return isConfigured();
-  }
-
   /// Whether the operator wants every new object encrypted.
   boolean encryptsAll();
 

@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterListings;
 import org.martlet.clusterclient.backend.DeviceAnswers;
-import org.martlet.clusterclient.backend.DeviceFormats;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.Hedging;
 import org.martlet.clusterclient.backend.ListingPages;
@@ -46,7 +45,6 @@ import org.martlet.storageservice.container.BucketNames;
 import org.martlet.storageservice.container.CachedInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.container.CurrentListings;
-import org.martlet.storageservice.container.Finalization;
 import org.martlet.storageservice.container.PolicyChanges;
 import org.martlet.storageservice.container.SharedMemory;
 import org.martlet.storageservice.copy.Copies;
@@ -78,7 +76,6 @@ import org.martlet.storageservice.object.ObjectAccess;
 import org.martlet.storageservice.object.ObjectConfig;
 import org.martlet.storageservice.remote.Remotes;
 import org.martlet.storageservice.scope.EncryptionConfig;
-import org.martlet.storageservice.scope.FinalizedKeys;
 import org.martlet.storageservice.scope.ScopeKeyId;
 import org.martlet.storageservice.scope.ScopeKeys;
 import org.martlet.storageservice.sync.Realms;
@@ -160,9 +157,9 @@ public record StorageService(
         cluster
             .servers()
             .client(process.client(), backend, limiter, hints, process.clock(), answers);
-    ScopeKeys stored = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
+    ScopeKeys keys = encryption.map(KeyServices::keys).orElse(ScopeKeys.NONE);
     MajorityPages majority = new MajorityPages(storage);
-    ListingPages pages = new OpenedPages(majority, stored);
+    ListingPages pages = new OpenedPages(majority, keys);
     LeasedListings leased = leased(storage, pages, cluster.timing());
     CachedInfo cache = config.cache().over(leased, cluster.timing().ticker());
     ListingServers listingServers = new CurrentListings(leased, cache);
@@ -188,7 +185,6 @@ public record StorageService(
             (of, container, page) -> made.join().attachments.merged(of, container, page),
             pages,
             cache);
-    ScopeKeys keys = finalized(stored, cluster, storage, cache);
     OpenPartsCache openParts =
         new OpenPartsCache(leased, cache, config.cache().recheck(), cluster.timing().ticker());
     MisplacedBodies misplaced = new MisplacedBodies();
@@ -271,7 +267,7 @@ public record StorageService(
 
   /// What keeps the tombstones of buckets for imports and mirrors.
   public Holds holds() {
-    return new Holds(containers, own.in(Hold.ACCOUNT, Hold.CONTAINER), storage.formats());
+    return new Holds(containers, own.in(Hold.ACCOUNT, Hold.CONTAINER));
   }
 
   /// Asks for walks where the queues of mirrors have lost entries.
@@ -442,18 +438,6 @@ public record StorageService(
         new BodyPolicies(cluster.policies(), access),
         new FragmentWriter(storage, tools, process.clock(), new SecureRandom()),
         new FragmentReader(storage, tools, hedging, Delays.system()),
-        new Finalization(
-            new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
-            cluster.timing().ticker()),
         misplaced);
-  }
-
-  private static ScopeKeys finalized(
-      ScopeKeys keys, ClusterSettings cluster, StorageCluster storage, CachedInfo cache) {
-    return new FinalizedKeys(
-        keys,
-        new DeviceFormats(cluster.servers().rings(), storage.client())::oldest,
-        () -> cache.containerInfo(ENCRYPTION_ACCOUNT, KeyWiring.KEYS).exists(),
-        cluster.timing().ticker());
   }
 }

@@ -31,13 +31,11 @@ class StorageClassesTest {
               new StoragePolicy(1, "cold", true, false).withStorageClass("COLD"),
               new StoragePolicy(2, "old", false, true).withStorageClass("OLD"),
               new StoragePolicy(3, "wide", false, false).withStorageClass("WIDE")));
-  private boolean isFinalized = true;
   private final StorageClasses classes =
       new StorageClasses(
           policies,
           new ObjectAccess(info),
-          (records, policy) -> Optional.of("too few replicas").filter(any -> policy.index() == 3),
-          () -> isFinalized);
+          (records, policy) -> Optional.of("too few replicas").filter(any -> policy.index() == 3));
 
   @ParameterizedTest
   @CsvSource({
@@ -69,15 +67,6 @@ class StorageClassesTest {
 
     assertThat(classes.fitted(BUCKET, copy).attributes().get(Attributes.STORAGE_CLASS))
         .isEqualTo(kept);
-  }
-
-  @Test
-  void beforeFinalizeAClassHasNoEffectAndNoTransitionLeadsThere() {
-    isFinalized = false;
-
-    assertThat(classes.admit(BUCKET, "COLD")).isEmpty();
-    assertThatThrownBy(() -> classes.mustAdmitTransition(BUCKET, "COLD"))
-        .hasMessageContaining("martlet finalize");
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,7 +32,6 @@ import org.martlet.common.protocol.Versioning;
 import org.martlet.common.runtime.TimestampSource;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.SharedMemory;
-import org.martlet.storageservice.container.Tags;
 import org.martlet.storageservice.digest.Md5Groups;
 
 class ObjectWriterTest {
@@ -190,26 +188,6 @@ class ObjectWriterTest {
             Failure.class, e -> assertThat(e.kind()).isEqualTo(Failure.Kind.INVALID));
 
     assertThat(fake.servers.all()).allMatch(device -> isEmpty(device));
-  }
-
-  /// Of a long body nothing is read first.
-  @ParameterizedTest
-  @ValueSource(ints = {1000, 300_000})
-  void refusesTagsWhereDevicesHaveNoPlaceForThem(int size) {
-    fake.servers
-        .all()
-        .forEach(device -> device.always(new FakeDevice.Trick.Answer(501, new Headers())));
-    Headers attributes = Headers.of("Content-Type", "text/plain");
-    ObjectTags.add(new Tags(Map.of("a", "1")), attributes);
-    Objects.NewObject tagged = new Objects.NewObject(attributes, Optional.empty());
-
-    assertThatThrownBy(() -> put(tagged, Body.of(new byte[size])))
-        .isInstanceOfSatisfying(
-            Failure.class,
-            failure -> {
-              assertThat(failure.kind()).isEqualTo(Failure.Kind.OLD_FORMAT);
-              assertThat(failure.text()).contains("martlet finalize");
-            });
   }
 
   private static boolean isEmpty(FakeDevice device) {

@@ -52,7 +52,6 @@ public final class ListingDevice {
   private final Disk disk;
   private final SpaceGauge space;
   private final Semaphore batches;
-  private final Object identityFile = new Object();
   private final ListingCompaction compaction = new ListingCompaction();
   private final Map<ListingKind, LastPass> passes = new EnumMap<>(ListingKind.class);
   private volatile DeviceState state = new DeviceState.Opening();
@@ -142,16 +141,15 @@ public final class ListingDevice {
     return state;
   }
 
-  /// Raises the disk format, durably, if it is lower; blocks.
+  /// Reads the disk format; blocks.
   ///
-  /// @param cluster its id
-  /// @return the format that the device has now
   /// @throws Refused unless the device is online
-  public int raiseFormat(String cluster, int to) throws IOException {
+  public int format() {
     online();
-    synchronized (identityFile) {
-      DeviceIdentity now = DeviceIdentity.read(disk, directory, cluster);
-      return (now.formatVersion() < to ? now.upgrade(disk, directory, to) : now).formatVersion();
+    try {
+      return DeviceIdentity.read(disk, directory).formatVersion();
+    } catch (IOException e) {
+      throw unavailable(String.valueOf(e.getMessage()));
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.DiskFull;
@@ -69,18 +68,14 @@ public final class ReplicationHandler {
   private final RejoinRule rejoin;
   private final InstantSource clock;
   private final ServiceWork work;
-  private final String cluster;
 
-  /// @param cluster its id
   public ReplicationHandler(
       ListingKind kind,
       ListingRings rings,
       BodyCollector bodies,
       ListingMemory memory,
       RejoinRule rejoin,
-      InstantSource clock,
-      String cluster) {
-    this.cluster = cluster;
+      InstantSource clock) {
     this.kind = kind;
     this.rings = rings;
     this.bodies = bodies;
@@ -108,19 +103,10 @@ public final class ReplicationHandler {
       case "POST reclaim-alone" ->
           device.background().callAsync(() -> reclaim(device, query, true));
       case "POST in-touch" -> device.background().callAsync(() -> inTouch(device, query));
-      case "GET format" -> device.lane().call(() -> format(device, DeviceIdentity.FIRST_FORMAT));
-      case "POST format" -> device.lane().call(() -> format(device, DeviceIdentity.FORMAT_VERSION));
+      case "GET format" ->
+          device.lane().call(() -> Response.json(new DeviceFormat(device.format())));
       default -> work.handle(request, device, what, query);
     };
-  }
-
-  private Response format(ListingDevice device, int atLeast) {
-    try {
-      return Response.json(
-          new DeviceFormat(device.raiseFormat(cluster, atLeast), DeviceIdentity.FORMAT_VERSION));
-    } catch (IOException e) {
-      throw device.unavailable(String.valueOf(e.getMessage()));
-    }
   }
 
   private interface BodyUse {

@@ -21,7 +21,6 @@ import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.common.config.ConfigRole;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.device.LastPass;
 import org.martlet.common.disk.DiskSpace;
 import org.martlet.common.disk.FaultyDisk;
@@ -275,7 +274,7 @@ public final class Machine {
   public void replace(Path directory) throws IOException {
     MoreFiles.deleteDirectoryContents(directory, RecursiveDeleteOption.ALLOW_INSECURE);
     chooseHome();
-    Disks.make(home, home.machine(), directory, DeviceIdentity.FORMAT_VERSION);
+    Disks.make(home, home.machine(), directory);
     home.change(machine -> Disks.recognize(machine, disks));
   }
 

@@ -48,7 +48,7 @@ public final class BodyReception {
   public interface Receiver {
     /// Refuses the request before a byte is read. A small body that is on its way already comes
     /// without this call.
-    void checkBefore() throws StoreFault;
+    default void checkBefore() throws StoreFault {}
 
     /// The object that the body belongs to.
     ObjectPath owner();

@@ -3,14 +3,12 @@ package org.martlet.objectserver.server.device;
 import com.google.common.base.Ticker;
 import java.util.OptionalLong;
 import org.martlet.common.budget.Priority;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.peer.PolledQueue;
 import org.martlet.common.protocol.ErasureTimes;
 import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
-import org.martlet.objectserver.store.StoreFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,19 +98,6 @@ public record Device(
   /// @throws Refused 507 if the device answers nothing now
   public void checkAnswersQuickly() {
     checkAnswers(store.lastStatus());
-  }
-
-  /// A peer's data of format 3 shows that the cluster is finalized. A disk that was added
-  /// later with an older format follows, or it would never be repaired. Blocks.
-  public void followFormat(int needed) {
-    if (needed >= DeviceIdentity.ENCRYPTION_FORMAT && store.format() < needed) {
-      try {
-        store.raiseFormat(needed);
-        LOG.info("device {} now has disk format {}, like its peers", name, needed);
-      } catch (StoreFault e) {
-        LOG.debug("device {} keeps its format, and so refuses the record", name, e);
-      }
-    }
   }
 
   private Refused unavailable(String how) {

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.fragment.FragmentFrame;
 import org.martlet.common.fragment.FragmentLists;
 import org.martlet.common.fragment.FragmentName;
@@ -139,7 +138,6 @@ record FragmentPages(
   }
 
   private CompletableFuture<Boolean> store(FragmentCall call, Received one) throws StoreFault {
-    call.device().followFormat(DeviceIdentity.ENCRYPTION_FORMAT);
     if (one.frame().length() <= call.store().longInlineLimit()) {
       return submit(call, one.frame(), NewBody.inline(one.pieces()));
     }

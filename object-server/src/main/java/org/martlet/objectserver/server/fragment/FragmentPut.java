@@ -2,7 +2,6 @@ package org.martlet.objectserver.server.fragment;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.erasure.Scheme;
 import org.martlet.common.fragment.BodyName;
@@ -97,22 +96,8 @@ final class FragmentPut implements BodyReception.Receiver {
     return owner;
   }
 
-  @Override
-  public void checkBefore() {
-    checkFormat();
-  }
-
   private boolean isRepair() {
     return BackendFields.isTrue(request.headers(), BackendHeaders.REPLICATION);
-  }
-
-  private void checkFormat() {
-    if (isRepair()) {
-      call.device().followFormat(DeviceIdentity.ENCRYPTION_FORMAT);
-    }
-    if (call.store().format() < DeviceIdentity.ENCRYPTION_FORMAT) {
-      throw Answers.of(new MutationOutcome.OldFormat());
-    }
   }
 
   @Override
@@ -132,7 +117,6 @@ final class FragmentPut implements BodyReception.Receiver {
                   body.fragmentLength(),
                   body.fragmentCrc(name.index())));
     }
-    checkFormat();
     if (isRepair()) {
       call.holdForRepair(name);
     }

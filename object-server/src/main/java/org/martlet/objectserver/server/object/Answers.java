@@ -86,8 +86,6 @@ public final class Answers {
   public static Refused of(MutationOutcome.Refusal refusal) {
     return switch (refusal) {
       case MutationOutcome.InsufficientStorage full -> Reserves.full("The drive is full");
-      case MutationOutcome.OldFormat old ->
-          new Refused(501, "The drive's disk format has no place for it: see 'martlet finalize'");
       case MutationOutcome.Busy busy -> new Refused(503, "The drive is busy");
       case MutationOutcome.Unavailable unavailable ->
           new Refused(507, "The drive cannot be used: " + unavailable.status());

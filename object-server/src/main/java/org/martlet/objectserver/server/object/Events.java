@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.event.EventNote;
 import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
@@ -58,8 +57,6 @@ final class Events {
     if (call.change().mirrors().isEmpty()) {
       return List.of();
     }
-    // Only a finalized cluster has mirrors.
-    call.device().followFormat(DeviceIdentity.SCALE_FORMAT);
     long bytes =
         change instanceof Mutation.Put put && put.key().facet() != Facet.CHOICE
             ? ListingRows.shownSize(ListingRows.row(put.record()))

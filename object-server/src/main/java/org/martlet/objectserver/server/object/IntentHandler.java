@@ -250,15 +250,13 @@ public final class IntentHandler {
         DueTargets.NONE);
   }
 
-  /// Disk format 1 has no place for intents and promises. Its objects must expire all the same.
   private static CompletableFuture<Response> store(ChangeCall call, Mutation write) {
     return call.device()
         .store()
         .submit(write, SpaceUse.CLEANUP)
         .thenApply(
             outcome -> {
-              if (outcome instanceof MutationOutcome.Refusal refusal
-                  && !(refusal instanceof MutationOutcome.OldFormat)) {
+              if (outcome instanceof MutationOutcome.Refusal refusal) {
                 throw Answers.of(refusal);
               }
               return Response.empty(202);

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.protocol.ListingRow;
 import org.martlet.common.protocol.Refused;
 import org.martlet.objectserver.outbox.ListingRows;
@@ -28,13 +27,9 @@ import org.martlet.objectserver.store.StoreFault;
 record RewriteRequest(ChangeCall call, String state) {
   /// The state to be rewritten.
   ///
-  /// @throws Refused 409 if the device has another one, or none; 501 before disk format 3
+  /// @throws Refused 409 if the device has another one, or none
   @CanIgnoreReturnValue
   ObjectState original() throws StoreFault {
-    if (call.device().store().format() < DeviceIdentity.ENCRYPTION_FORMAT) {
-      // Earlier releases order metadata without its generation.
-      throw Answers.of(new MutationOutcome.OldFormat());
-    }
     return call.stored()
         .filter(ObjectState::isShown)
         .filter(

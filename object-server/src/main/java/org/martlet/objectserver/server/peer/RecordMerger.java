@@ -26,7 +26,6 @@ import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.state.ObjectRecord;
-import org.martlet.objectserver.store.Admission;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.IndexedObject;
 import org.martlet.objectserver.store.Mutation;
@@ -215,7 +214,6 @@ public final class RecordMerger {
             .map(named -> NewBody.inFragments(named.size(), named.crc32c()));
     Mutation.Apply merge =
         new Mutation.Apply(record, coded.or(() -> body), welcome.condition(), due);
-    device.followFormat(Admission.formatNeeded(merge));
     return device
         .merged()
         .whileSubmitting(

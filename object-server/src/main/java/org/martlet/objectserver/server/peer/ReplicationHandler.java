@@ -9,6 +9,7 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.recon.DeviceFormat;
 import org.martlet.objectserver.server.device.BodyBudget;
 import org.martlet.objectserver.server.device.Device;
 import org.martlet.objectserver.server.device.ReadBuffers;
@@ -26,7 +27,6 @@ public final class ReplicationHandler {
   private final PassHandler passes;
   private final QueueHandler queue;
   private final MirrorHandler mirrors;
-  private final FormatHandler format;
   private final ReferenceHandler references;
   private final Incoming incoming;
 
@@ -47,7 +47,6 @@ public final class ReplicationHandler {
     this.passes = queries.passes();
     this.queue = queries.queue();
     this.mirrors = queries.mirrors();
-    this.format = queries.format();
     this.references = queries.references();
     this.incoming = incoming;
   }
@@ -59,7 +58,6 @@ public final class ReplicationHandler {
       PassHandler passes,
       QueueHandler queue,
       MirrorHandler mirrors,
-      FormatHandler format,
       ReferenceHandler references) {}
 
   /// Memory for incoming data.
@@ -95,8 +93,9 @@ public final class ReplicationHandler {
       case "POST references" -> references.ask(device, request.body());
       case "GET replaced" -> references.notes(device, query);
       case "POST replaced" -> references.take(device, request.body());
-      case "GET format" -> CompletableFuture.completedFuture(format.show(device));
-      case "POST format" -> format.raise(device);
+      case "GET format" ->
+          CompletableFuture.completedFuture(
+              Response.json(new DeviceFormat(device.store().format())));
       case "GET compaction" -> compaction(device);
       case "POST compaction" -> {
         device.store().compactFully();
@@ -159,11 +158,10 @@ public final class ReplicationHandler {
               "queue",
               "replaced",
               "mirror-entries",
-              "format",
               "compaction",
               "last-scan" ->
               "GET, POST";
-          case "leaves", "records", "mark", "tombstones", "expiring", "mirrors" -> "GET";
+          case "leaves", "records", "mark", "tombstones", "expiring", "mirrors", "format" -> "GET";
           case "record" -> "GET, PUT";
           case "fetch", "entries", "heads", "containers" -> "POST";
           case "merge", "forget", "in-touch", "queued", "references" -> "POST";

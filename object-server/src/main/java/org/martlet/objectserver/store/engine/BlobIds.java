@@ -6,8 +6,8 @@ import org.martlet.objectserver.volume.BlobFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives out the ids of new blobs. From format 5 on, the [UploadNote] has each id before its file
-/// exists, and until its upload has ended.
+/// Gives out the ids of new blobs. The [UploadNote] has each id before its file exists, and
+/// until its upload has ended.
 ///
 /// Threads: any; blocks for one sync in [#AT_ONCE] ids.
 final class BlobIds {
@@ -19,37 +19,33 @@ final class BlobIds {
   private final UploadNote note;
   private final BlobFiles blobs;
   private final Sequences sequences;
-  private final DeviceFormat format;
   private long next;
   private long end;
 
-  BlobIds(UploadNote note, BlobFiles blobs, Sequences sequences, DeviceFormat format) {
+  BlobIds(UploadNote note, BlobFiles blobs, Sequences sequences) {
     this.note = note;
     this.blobs = blobs;
     this.sequences = sequences;
-    this.format = format;
   }
 
   /// The id is unsettled from now on.
   synchronized long next() throws IOException {
-    if (format.keepsStartNotes() && next == end) {
+    if (next == end) {
       long first = sequences.reserve(AT_ONCE);
       note.write(new UploadNote.Content(first, AT_ONCE, blobs.unsettled()));
       next = first;
       end = first + AT_ONCE;
     }
-    long id = next < end ? next++ : sequences.next();
+    long id = next++;
     blobs.announce(id);
     return id;
   }
 
-  /// Writes a first note, if the format has one and there is space. Call this only if all files of
-  /// earlier starts were swept.
+  /// Writes a first note, if there is space. Call this only if all files of earlier starts were
+  /// swept.
   synchronized void beginNotes() throws IOException {
     try {
-      if (format.keepsStartNotes() && end == 0) {
-        note.write(new UploadNote.Content(0, 0, blobs.unsettled()));
-      }
+      note.write(new UploadNote.Content(0, 0, blobs.unsettled()));
     } catch (DiskFull e) {
       LOG.warn("the next start may look at all blobs: {}", e.getMessage());
     }

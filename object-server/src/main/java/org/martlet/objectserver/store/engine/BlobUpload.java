@@ -36,7 +36,7 @@ final class BlobUpload implements BlobWriter {
     check(parts.health().letInFile(use));
     DeviceHealth.Watch watch = parts.health().watch();
     try {
-      long id = parts.notes().blobIds().next();
+      long id = parts.blobIds().next();
       return new BlobUpload(parts, new BlobAppender(parts.blobs(), id, parts.kind()), use);
     } catch (IOException e) {
       throw fault(parts, e);

@@ -325,7 +325,7 @@ final class Compactor {
 
   /// A start reads on from the index's position, so that must lie in a later volume.
   private boolean cut(int volume, long end) throws IOException {
-    parts.notes().table().leaveOut(volume);
+    parts.table().leaveOut(volume);
     try {
       boolean mayCut = index.position().volume() > volume && parts.remains().hasKept(volume, end);
       if (!mayCut || !flusher.flushNow()) {
@@ -343,7 +343,7 @@ final class Compactor {
         watch.end();
       }
     } finally {
-      parts.notes().table().leaveOut(0);
+      parts.table().leaveOut(0);
     }
   }
 

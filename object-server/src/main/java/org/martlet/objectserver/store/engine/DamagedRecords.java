@@ -54,10 +54,9 @@ final class DamagedRecords implements ObjectReads.Damage, Losses {
         sound.map(one -> one.record().path() + " (" + key + ")").orElseGet(key::toString),
         reason);
     Optional<Envelope> successor =
-        (sound.isPresent()
-                ? Successors.of(sound.get())
-                : Successors.of(key, found, Optional.empty()))
-            .filter(any -> parts.format().keepsLosses());
+        sound.isPresent()
+            ? Successors.of(sound.get())
+            : Successors.of(key, found, Optional.empty());
     if (successor.map(DamagedRecords::isLoss).orElse(found.isLive())) {
       parts.remains().keep(found);
     }

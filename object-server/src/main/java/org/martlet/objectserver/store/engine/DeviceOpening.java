@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.IntPredicate;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceRefused;
@@ -45,8 +46,9 @@ import org.slf4j.LoggerFactory;
 /// Prepares a device for use, however the last run ended: cuts off what a crash left at the end of
 /// the log, brings the index up to date with the log, and removes the files of lost uploads.
 ///
-/// From format 5 on, it opens only the volumes that the index has not passed, and looks only for
-/// the blobs that its notes name, unless the log or the index is damaged.
+/// It opens only the volumes that the index has not passed, and looks only for the blobs that its
+/// notes name, unless the log or the index is damaged. A device from before format 5 has no such
+/// notes, and gets them here.
 ///
 /// It can be repeated after a crash in its middle, with the same result.
 final class DeviceOpening {
@@ -60,7 +62,7 @@ final class DeviceOpening {
   private final DeviceStoreConfig config;
   private final StoreEnvironment environment;
   private final Disk disk;
-  private final DeviceFormat format;
+  private final UUID device;
   private final Path quarantine;
   private final DamagedIndexMark damagedIndex;
   private final OldIndexes oldIndexes;
@@ -78,7 +80,7 @@ final class DeviceOpening {
   DeviceOpening(
       DeviceStoreConfig config,
       StoreEnvironment environment,
-      DeviceFormat format,
+      UUID device,
       DamagedIndexMark damagedIndex,
       OpeningProgress progress,
       DeviceHealth health) {
@@ -86,11 +88,11 @@ final class DeviceOpening {
     this.config = config;
     this.environment = environment;
     this.disk = environment.disk();
-    this.format = format;
+    this.device = device;
     this.quarantine = config.root().resolve(QUARANTINE);
     this.damagedIndex = damagedIndex;
     this.progress = progress;
-    this.directory = new VolumeDirectory(disk, config.root().resolve(VOLUMES), format.device());
+    this.directory = new VolumeDirectory(disk, config.root().resolve(VOLUMES), device);
     this.remains = new Remains(disk, directory, quarantine, health);
     this.oldIndexes = new OldIndexes(disk, quarantine, INDEX + "-");
     this.blobs = new BlobFiles(disk, config.root().resolve(BLOBS), quarantine);
@@ -164,9 +166,7 @@ final class DeviceOpening {
   private Log findLog(ObjectIndex index, Volumes volumes, boolean isLoaded) throws IOException {
     progress.at("finding its volumes");
     Map<Integer, KnownVolume> table =
-        isLoaded && format.keepsStartNotes()
-            ? index.startKeys().volumes().headMap(index.position().volume())
-            : Map.of();
+        isLoaded ? index.startKeys().volumes().headMap(index.position().volume()) : Map.of();
     VolumeDirectory.Survey survey = survey(table::containsKey);
     volumes.knowOnly(survey.volumes());
     table.values().stream()
@@ -175,8 +175,11 @@ final class DeviceOpening {
     Map<Integer, Long> ends = sealedEnds(survey.volumes());
     long cut = cutTail(volumes, survey.volumes(), index.position(), ends);
     boolean fits = isLoaded && !isAhead(index, volumes, readableEnds(survey.volumes(), ends));
+    boolean tellsGivenUp = fits && !(table.isEmpty() && endsBeforeSummaries(index, volumes));
     for (VolumeInfo volume : survey.volumes()) {
-      if (fits && volume.size() > volume.firstRecord() && isGivenUp(index, volume.number())) {
+      if (tellsGivenUp
+          && volume.size() > volume.firstRecord()
+          && isGivenUp(index, volume.number())) {
         gaps.setAside(directory.path(volume.number()), "is no longer a part of the log");
         return findLog(index, volumes, true);
       }
@@ -195,9 +198,16 @@ final class DeviceOpening {
     return new Log(volumes, all, ends, cut, false);
   }
 
+  /// Whether the index ends in a volume without a summary, as on a device from before format 5.
+  /// There, a volume that holds only garbage is in no table, and yet belongs to the log.
+  private boolean endsBeforeSummaries(ObjectIndex index, Volumes volumes) throws IOException {
+    int last = index.position().volume();
+    return volumes.get(last) != null && !directory.summaries().outlasts(last, null);
+  }
+
   /// Whether compaction or a check has given up a volume that the index's table lacks.
   private boolean isGivenUp(ObjectIndex index, int volume) throws IOException {
-    return (format.keepsStartNotes() && volume < index.position().volume())
+    return volume < index.position().volume()
         && !(index.refersTo(volume) || gaps.filled().contains(volume))
         && !directory.summaries().outlasts(volume, null);
   }
@@ -264,12 +274,11 @@ final class DeviceOpening {
     boolean hasLostItsEnd =
         ends.higherKey(position.volume()) == null
             && position.offset() > ends.getOrDefault(position.volume(), 0L);
-    if (!format.keepsLosses()
-        || (hasLostItsEnd
-            && Database.INDEX.place(disk, config.root()).isPresent()
-            && !directory
-                .summaries()
-                .outlasts(position.volume(), log.volumes().get(position.volume())))) {
+    if (hasLostItsEnd
+        && Database.INDEX.place(disk, config.root()).isPresent()
+        && !directory
+            .summaries()
+            .outlasts(position.volume(), log.volumes().get(position.volume()))) {
       return false;
     }
     giveUpVote();
@@ -295,8 +304,7 @@ final class DeviceOpening {
       index.clear();
     }
     UploadNote uploads = new UploadNote(disk, config.root());
-    Optional<UploadNote.Content> noted =
-        format.keepsStartNotes() ? uploads.read() : Optional.empty();
+    Optional<UploadNote.Content> noted = uploads.read();
     IndexReplay replay = replay(index, log, noted.isPresent() && !rebuilds);
 
     // Before the flush: it may need the space, and afterwards no start finds the released blobs.
@@ -306,29 +314,28 @@ final class DeviceOpening {
       replay.findings().restoreFrom(() -> new RescueReader(disk, directory, blobs));
     }
     progress.at("completing its index");
-    boolean mayWait = format.keepsStartNotes() && index.hasSoundDigests();
-    boolean computed = !mayWait && index.settleDigests(config.leafBits());
-    if (replay.records() > 0 || rebuilds || computed) {
+    boolean computed = !index.hasSoundDigests() && index.settleDigests(config.leafBits());
+    VolumeTable table = new VolumeTable(index, log.volumes(), log.opened().size() > 1);
+    if (replay.records() > 0 || rebuilds || computed || table.isBehind()) {
+      table.update();
       index.flush();
     }
 
     Sequences sequences = new Sequences(1 + lastEpoch(index.position(), log, noted));
-    BlobIds blobIds = new BlobIds(uploads, blobs, sequences, format);
-    if (noted.isEmpty()) {
+    BlobIds blobIds = new BlobIds(uploads, blobs, sequences);
+    if (noted.isEmpty() && !health.isIndexScratch()) {
       blobIds.beginNotes();
     }
-    VolumeTable table = new VolumeTable(index, log.volumes(), format, log.opened().size() > 1);
     VolumeWriter writer = writer(log, sequences.epoch(), index.position());
-    StartNotes notes = new StartNotes(format, blobIds, table);
     return new Opened(
         new DeviceParts(
-            format,
             index,
             log.volumes(),
             writer,
             blobs,
             sequences,
-            notes,
+            blobIds,
+            table,
             remains,
             health,
             config.kind(),
@@ -443,7 +450,7 @@ final class DeviceOpening {
             ? environment.databases().openScratchCopy(path, ObjectIndex.families(), LogUse.MIXED)
             : environment.databases().open(path, ObjectIndex.families());
     byte[] secret = environment.clusterSecret().getBytes(StandardCharsets.UTF_8);
-    return new ObjectIndex(store, format.device(), secret);
+    return new ObjectIndex(store, device, secret);
   }
 
   private IndexReplay replay(ObjectIndex index, Log log, boolean keepsReleased) throws IOException {
@@ -550,13 +557,12 @@ final class DeviceOpening {
   private VolumeWriter writer(Log log, int epoch, LogPosition end) {
     VolumeWriter.Settings settings =
         new VolumeWriter.Settings(
-            format.device(),
+            device,
             config.volumeLimit().bytes(),
             config.kind(),
             epoch,
             environment.random()::nextLong,
-            () -> Timestamp.of(environment.clock().instant()).ticks(),
-            format::volumeVersion);
+            () -> Timestamp.of(environment.clock().instant()).ticks());
     // A missing volume keeps its number, so that it can come back.
     return gaps.lastVolume() > end.volume()
         ? new VolumeWriter(directory, log.volumes(), settings, gaps.lastVolume(), 0)

@@ -10,13 +10,13 @@ import org.martlet.objectserver.volume.Volumes;
 
 /// The parts of an open device.
 record DeviceParts(
-    DeviceFormat format,
     ObjectIndex index,
     Volumes volumes,
     VolumeWriter writer,
     BlobFiles blobs,
     Sequences sequences,
-    StartNotes notes,
+    BlobIds blobIds,
+    VolumeTable table,
     Remains remains,
     DeviceHealth health,
     DiskKind kind,

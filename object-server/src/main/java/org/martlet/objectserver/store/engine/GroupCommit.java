@@ -143,7 +143,7 @@ final class GroupCommit {
   /// The index may become durable before these files are gone, and no start would then find them in
   /// the log.
   private void noteRemovals() {
-    if (!change.releasedBlobs().isEmpty() && parts.notes().areKept()) {
+    if (!change.releasedBlobs().isEmpty()) {
       List<Long> ids = new ArrayList<>(remover.waiting());
       ids.addAll(change.releasedBlobs());
       change.noteRemovals(ids);

@@ -144,8 +144,7 @@ final class GroupLog {
   void moveGone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest) throws IOException {
     // The record may get into a later volume. Too small a count only keeps it longer.
     int passed = parts.index().position().volume() - before.newestVolume() - 1;
-    int most = parts.format().countsClearVolumes() ? RecordHeader.MAX_CLEAR_VOLUMES : 0;
-    gone(kind, key, before, oldest, Math.clamp(passed, 0, most));
+    gone(kind, key, before, oldest, Math.clamp(passed, 0, RecordHeader.MAX_CLEAR_VOLUMES));
   }
 
   private void gone(RecordKind kind, ObjectKey key, IndexEntry before, int oldest, int clear)
@@ -158,10 +157,8 @@ final class GroupLog {
 
   private void set(ObjectKey key, @Nullable IndexEntry before, IndexEntry entry) {
     change.set(key, before, entry);
-    if (parts.notes().areKept()) {
-      byte[] item = summarizes ? SummaryItems.encode(key, entry) : new byte[0];
-      parts.writer().summarize(entry.record(), item);
-    }
+    byte[] item = summarizes ? SummaryItems.encode(key, entry) : new byte[0];
+    parts.writer().summarize(entry.record(), item);
   }
 
   private RecordLocation append(LogEntry entry) throws IOException {

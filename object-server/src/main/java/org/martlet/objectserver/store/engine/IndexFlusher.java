@@ -32,7 +32,7 @@ final class IndexFlusher {
   /// @param name of the thread
   IndexFlusher(String name, DeviceParts parts, DeviceStoreConfig.FlushLimits limits) {
     this.index = parts.index();
-    this.table = parts.notes().table();
+    this.table = parts.table();
     this.health = parts.health();
     this.limits = limits;
     this.loop = new BackgroundLoop(name, limits.interval(), this::flush);

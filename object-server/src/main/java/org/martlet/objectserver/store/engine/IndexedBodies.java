@@ -2,6 +2,7 @@ package org.martlet.objectserver.store.engine;
 
 import io.micrometer.core.instrument.search.Search;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.erasure.BodyId;
 import org.martlet.common.fragment.BodyReferences.Note;
@@ -22,7 +25,7 @@ import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.volume.MalformedRecord;
 
 /// Finds coded bodies in the index.
-record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
+record IndexedBodies(DeviceParts parts, ObjectReads reads, Disk disk, Path root)
     implements NamedBodies {
   private enum Fate {
     HERE,
@@ -95,7 +98,7 @@ record IndexedBodies(DeviceParts parts, ObjectReads reads, DeviceFormat format)
 
   @Override
   public Instant since() throws StoreFault {
-    return read(format::since);
+    return read(() -> disk.entry(root.resolve(DeviceIdentity.FILE)).changed());
   }
 
   private interface Read<T> {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.kv.KeyValueFault;
 import org.martlet.common.model.ObjectHash;
 import org.martlet.common.model.RecordName;
@@ -17,7 +16,6 @@ import org.martlet.common.work.Page;
 import org.martlet.objectserver.index.IndexEntry;
 import org.martlet.objectserver.index.LogPosition;
 import org.martlet.objectserver.index.ObjectIndex;
-import org.martlet.objectserver.index.OldestTombstones;
 import org.martlet.objectserver.index.TombstoneIndex;
 import org.martlet.objectserver.state.ObjectClocks;
 import org.martlet.objectserver.state.ObjectKey;
@@ -26,13 +24,11 @@ import org.martlet.objectserver.store.StoreFault;
 import org.martlet.objectserver.store.Tombstones;
 import org.martlet.objectserver.volume.RecordLocation;
 
-/// Finds tombstones by the [TombstoneIndex], which it makes when it is first asked. Before format
-/// 5, it scans all entries.
+/// Finds tombstones by the [TombstoneIndex], which it makes when it is first asked.
 final class IndexedTombstones implements Tombstones {
   private static final Page END = new Page(List.of(), Optional.empty());
   private static final RecordName FIRST = RecordName.of(ObjectHash.MIN);
   private static final String BY_TIME = "t";
-  private static final String BY_NAME = "n";
 
   /// How many tombstones one commit adds to the index by time.
   private static final int PIECE = 1000;
@@ -43,7 +39,6 @@ final class IndexedTombstones implements Tombstones {
   private final DeviceHealth health;
   private final ObjectIndex index;
   private final TombstoneIndex byTime;
-  private final DeviceFormat format;
   private final CommitQueue queue;
   private final IndexFlusher flusher;
   private final long opening;
@@ -51,16 +46,10 @@ final class IndexedTombstones implements Tombstones {
 
   /// @param opening differs each time that a device is opened: another disk, or a restored one, has
   ///     other records at the same places of its log
-  IndexedTombstones(
-      DeviceParts parts,
-      DeviceFormat format,
-      CommitQueue queue,
-      IndexFlusher flusher,
-      long opening) {
+  IndexedTombstones(DeviceParts parts, CommitQueue queue, IndexFlusher flusher, long opening) {
     this.health = parts.health();
     this.index = parts.index();
     this.byTime = index.tombstones();
-    this.format = format;
     this.queue = queue;
     this.flusher = flusher;
     this.opening = opening;
@@ -97,9 +86,6 @@ final class IndexedTombstones implements Tombstones {
     }
     health.checkReadable();
     try {
-      if (format.version() < DeviceIdentity.SCALE_FORMAT) {
-        return byName(wanted, mark, from, limit, isOver);
-      }
       while (!isWhole(wanted.policy())) {
         if (!addPiece(wanted.policy(), isOver)) {
           return END;
@@ -130,30 +116,6 @@ final class IndexedTombstones implements Tombstones {
         lapsedAmong(page.entries(), wanted, mark),
         Optional.ofNullable(page.next())
             .map(next -> BY_TIME + "%08x".formatted(next.hour()) + text(next.key().name())));
-  }
-
-  private Page byName(Wanted wanted, Mark mark, String from, int limit, BooleanSupplier isOver)
-      throws KeyValueFault {
-    int policy = wanted.policy();
-    OldestTombstones oldest = byTime.oldest();
-    RecordName first = FIRST;
-    if (from.startsWith(BY_NAME)) {
-      first = RecordName.read(bytes(from.substring(1), RecordName.BYTES));
-    } else if (hasNone(policy) || !oldest.mayBeBefore(policy, wanted.before())) {
-      return END;
-    } else {
-      oldest.scanBegins(policy);
-    }
-    ObjectIndex.Page page = scan(policy, first, limit, isOver);
-    for (ObjectIndex.KeyedEntry found : page.entries()) {
-      TombstoneIndex.ticksOf(found.key(), found.entry()).ifPresent(at -> oldest.saw(policy, at));
-    }
-    if (page.next() == null) {
-      oldest.scanEnds(policy);
-    }
-    return new Page(
-        lapsedAmong(page.entries(), wanted, mark),
-        Optional.ofNullable(page.next()).map(next -> BY_NAME + text(next)));
   }
 
   private ObjectIndex.Page scan(int policy, RecordName first, int limit, BooleanSupplier isOver)

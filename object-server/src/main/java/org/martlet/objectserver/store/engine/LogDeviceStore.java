@@ -1,6 +1,7 @@
 package org.martlet.objectserver.store.engine;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
 import org.martlet.common.budget.DiskBudget;
 import org.martlet.common.device.Database;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.DiskFull;
 import org.martlet.common.disk.DiskKind;
@@ -89,7 +91,7 @@ public final class LogDeviceStore implements DeviceStore {
 
   private final DeviceStoreConfig config;
   private final DiskLock lock;
-  private final DeviceFormat format;
+  private final DeviceIdentity identity;
   private final DeviceTimes times;
   private final CountedDisk disk;
   private final DiskBudget budget;
@@ -114,7 +116,7 @@ public final class LogDeviceStore implements DeviceStore {
   private volatile boolean closed;
 
   private record Named(
-      DeviceFormat format, DeviceTimes times, CountedDisk disk, DiskBudget budget) {}
+      DeviceIdentity identity, DeviceTimes times, CountedDisk disk, DiskBudget budget) {}
 
   private LogDeviceStore(
       DeviceStoreConfig config,
@@ -125,7 +127,7 @@ public final class LogDeviceStore implements DeviceStore {
       throws KeyValueFault {
     this.config = config;
     this.lock = lock;
-    this.format = named.format();
+    this.identity = named.identity();
     this.times = named.times();
     this.disk = named.disk();
     this.budget = named.budget();
@@ -139,7 +141,7 @@ public final class LogDeviceStore implements DeviceStore {
     this.remover = new BlobRemover("remove-" + name, parts.blobs(), parts.health());
     this.damaged = new DamagedRecords(parts, queue);
     this.reads = new ObjectReads(parts, new BufferPool(), damaged);
-    this.submissions = new Submissions(parts, format, reads, queue, longInlineLimit());
+    this.submissions = new Submissions(parts, reads, queue, longInlineLimit());
     Pacer.Factory pacers = new Pacer.Factory(budget, environment.ticker(), environment.timers());
     this.compactor =
         new Compactor("compact-" + name, parts, queue, flusher, damaged, config, pacers);
@@ -153,8 +155,7 @@ public final class LogDeviceStore implements DeviceStore {
             background.audit(),
             pacers);
     this.refiner = new LeafRefiner("digests-" + name, parts, queue, flusher, config, pacers);
-    this.tombstones =
-        new IndexedTombstones(parts, format, queue, flusher, environment.ticker().read());
+    this.tombstones = new IndexedTombstones(parts, queue, flusher, environment.ticker().read());
     this.quarantine =
         new Quarantine(
             "quarantine-" + name,
@@ -166,8 +167,7 @@ public final class LogDeviceStore implements DeviceStore {
             opened.gaps());
     this.inspection =
         new StoreInspection(
-            new StoreInspection.Device(
-                environment.disk(), config.root(), config.space(), format, environment.clusterId()),
+            new StoreInspection.Device(environment.disk(), config.root(), config.space(), identity),
             parts,
             recovery,
             this);
@@ -179,8 +179,9 @@ public final class LogDeviceStore implements DeviceStore {
     this.committerThread.setName("commit-" + name);
   }
 
-  /// Opens a device that has an identity ([DeviceIdentity#create]). It fails with [DeviceRefused]
-  /// if the device may not be opened here and now, and otherwise if the disk or the index fails.
+  /// Opens a device that has an identity ([DeviceIdentity#create]), and raises it to the newest
+  /// format. It fails with [DeviceRefused] if the device may not be opened here and now, and
+  /// otherwise if the disk or the index fails.
   public static LogDeviceStore open(DeviceStoreConfig config, StoreEnvironment given)
       throws IOException {
     return open(config, given, new OpeningProgress(), DiskBudget.unshared());
@@ -194,11 +195,7 @@ public final class LogDeviceStore implements DeviceStore {
     DeviceTimes times = new DeviceTimes();
     CountedDisk disk = new CountedDisk(given.disk(), faults, times, given.ticker());
     StoreEnvironment environment = given.on(disk);
-    DeviceFormat format =
-        new DeviceFormat(
-            environment.disk(),
-            config.root(),
-            DeviceIdentity.read(environment.disk(), config.root(), environment.clusterId()));
+    DeviceIdentity found = DeviceIdentity.read(disk, config.root(), environment.clusterId());
     DiskLock lock = ClosedDevice.lock(config, environment);
     try {
       SpaceGauge space =
@@ -214,11 +211,13 @@ public final class LogDeviceStore implements DeviceStore {
               space,
               damagedIndex,
               faults);
+      DeviceIdentity identity = raise(found, disk, config.root(), health);
       DeviceOpening.Opened opened =
-          new DeviceOpening(config, environment, format, damagedIndex, progress, health).open();
+          new DeviceOpening(config, environment, identity.device(), damagedIndex, progress, health)
+              .open();
       LogDeviceStore store =
           new LogDeviceStore(
-              config, environment, lock, new Named(format, times, disk, budget), opened);
+              config, environment, lock, new Named(identity, times, disk, budget), opened);
       store.passes.load();
       store.quarantine.load();
       store.start(environment.threads(), opened.findings(), opened.gaps());
@@ -226,6 +225,19 @@ public final class LogDeviceStore implements DeviceStore {
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
+    }
+  }
+
+  /// A disk that has no room for the new format only serves reads, like one that has none for its
+  /// index. It is opened again when it has space.
+  private static DeviceIdentity raise(
+      DeviceIdentity found, Disk disk, Path root, DeviceHealth health) throws IOException {
+    try {
+      return found.raise(disk, root, Database.INDEX);
+    } catch (DiskFull e) {
+      LOG.warn("{} only serves reads until it has space: {}", root, e.getMessage());
+      health.indexIsScratch();
+      return found;
     }
   }
 
@@ -256,35 +268,12 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public UUID deviceUuid() {
-    return format.device();
+    return identity.device();
   }
 
   @Override
   public int format() {
-    return format.version();
-  }
-
-  @Override
-  public void raiseFormat(int to) throws StoreFault {
-    MutationOutcome.Refusal refusal = parts.health().refusal(SpaceUse.DELETION, 0);
-    if (refusal != null) {
-      throw new StoreFault("the device accepts no changes: " + refusal, refusal);
-    }
-    DeviceHealth.Watch watch = parts.health().watch();
-    try {
-      boolean hadNotes = format.keepsStartNotes();
-      format.raise(to);
-      if (!hadNotes) {
-        parts.notes().blobIds().beginNotes();
-      }
-    } catch (DiskFull e) {
-      throw new StoreFault(e.getMessage(), new MutationOutcome.InsufficientStorage());
-    } catch (IOException e) {
-      parts.health().offline("raising the format failed", e);
-      throw new StoreFault("raising the format failed", e);
-    } finally {
-      watch.end();
-    }
+    return identity.formatVersion();
   }
 
   @Override
@@ -362,12 +351,12 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public ObjectKey current(ObjectKey own) throws StoreFault {
-    return format.keepsVersions() ? query(index -> index.current(own)) : own;
+    return query(index -> index.current(own));
   }
 
   @Override
   public boolean hasVersions(ObjectKey own) throws StoreFault {
-    return format.keepsVersions() && query(index -> index.hasVersions(own));
+    return query(index -> index.hasVersions(own));
   }
 
   @Override
@@ -394,7 +383,7 @@ public final class LogDeviceStore implements DeviceStore {
 
   @Override
   public NamedBodies bodies() {
-    return new IndexedBodies(parts, reads, format);
+    return new IndexedBodies(parts, reads, disk, config.root());
   }
 
   @Override

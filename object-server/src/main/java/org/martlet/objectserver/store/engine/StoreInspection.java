@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.Disk;
 import org.martlet.common.disk.DiskFault;
 import org.martlet.common.disk.SpaceMarks;
@@ -33,9 +34,9 @@ final class StoreInspection {
   /// The device.
   ///
   /// @param marks the free space below which it refuses changes
-  record Device(Disk disk, Path root, SpaceMarks marks, DeviceFormat format, String cluster) {
+  record Device(Disk disk, Path root, SpaceMarks marks, DeviceIdentity identity) {
     VolumeDirectory volumes() {
-      return new VolumeDirectory(disk, root.resolve("volumes"), format.device());
+      return new VolumeDirectory(disk, root.resolve("volumes"), identity.device());
     }
   }
 
@@ -53,7 +54,7 @@ final class StoreInspection {
         new ObjectInspection.Place(device.root(), device.volumes(), parts.volumes(), parts.blobs());
     try {
       return new ObjectInspection(
-              device.format().device(), place, new Indexed(parts.index()), parts.health()::isOver)
+              device.identity().device(), place, new Indexed(parts.index()), parts.health()::isOver)
           .inspect(key);
     } catch (KeyValueFault e) {
       throw ObjectReads.indexFault(parts.health(), e);
@@ -103,9 +104,9 @@ final class StoreInspection {
       problems.add(audit.unreadableSinceOpen() + " reads of the audit failed: look at the disk.");
     }
     return new DeviceFacts(
-        device.format().device().toString(),
-        device.cluster(),
-        device.format().version(),
+        device.identity().device().toString(),
+        device.identity().clusterId(),
+        device.identity().formatVersion(),
         status,
         space,
         new DeviceFacts.Log(

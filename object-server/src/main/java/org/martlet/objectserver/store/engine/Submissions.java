@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
 /// Brings mutations into the committer's queue, or refuses them and deletes their blobs.
 ///
 /// - Threads: the callers'; reads from the disk.
-record Submissions(
-    DeviceParts parts, DeviceFormat format, ObjectReads reads, CommitQueue queue, int inlineLimit) {
+record Submissions(DeviceParts parts, ObjectReads reads, CommitQueue queue, int inlineLimit) {
   private static final Logger LOG = LoggerFactory.getLogger(Submissions.class);
   private static final long NOT_SEEN = -1;
 
@@ -34,10 +33,7 @@ record Submissions(
     }
     Admission.checkSize(mutation);
     CompletableFuture<MutationOutcome> answer = new CompletableFuture<>();
-    MutationOutcome.Refusal refusal =
-        format.version() >= Admission.formatNeeded(mutation)
-            ? parts.health().unusable()
-            : new MutationOutcome.OldFormat();
+    MutationOutcome.Refusal refusal = parts.health().unusable();
     if (refusal == null) {
       refusal = enqueue(mutation, atLeast, answer);
     }

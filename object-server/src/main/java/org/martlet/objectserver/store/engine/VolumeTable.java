@@ -18,21 +18,19 @@ import org.martlet.objectserver.volume.Volumes;
 final class VolumeTable {
   private final ObjectIndex index;
   private final Volumes volumes;
-  private final DeviceFormat format;
   private volatile boolean isBehind;
   private int leftOut;
 
   /// @param isBehind whether the start had to open volumes that the table may have
-  VolumeTable(ObjectIndex index, Volumes volumes, DeviceFormat format, boolean isBehind) {
+  VolumeTable(ObjectIndex index, Volumes volumes, boolean isBehind) {
     this.index = index;
     this.volumes = volumes;
-    this.format = format;
-    this.isBehind = isBehind || !format.keepsStartNotes();
+    this.isBehind = isBehind;
   }
 
   /// Whether [#update] has work although the log has not changed.
   boolean isBehind() {
-    return isBehind && format.keepsStartNotes();
+    return isBehind;
   }
 
   /// Keeps a volume whose size will change out of the table, from the next flush on.
@@ -45,9 +43,6 @@ final class VolumeTable {
 
   /// Call this before the index is flushed.
   synchronized void update() throws KeyValueFault {
-    if (!format.keepsStartNotes()) {
-      return;
-    }
     SortedMap<Integer, Long> sealed = volumes.sealed().headMap(index.position().volume());
     Map<Integer, KnownVolume> stored = index.startKeys().volumes();
     List<KnownVolume> added = new ArrayList<>();

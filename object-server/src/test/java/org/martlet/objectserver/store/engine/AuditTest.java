@@ -97,7 +97,7 @@ class AuditTest {
       machine.flip(first(VOLUME), 1024 + 700);
       store.audit();
       assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(1);
-      assertThat(store.lookup(Samples.key(0))).isEmpty();
+      assertThat(Checks.isLost(store, 0)).isTrue();
       assertThat(store.lookup(Samples.key(1))).isPresent();
       Checks.isConsistent(store);
     }
@@ -109,7 +109,7 @@ class AuditTest {
       machine.flip(first(VOLUME), 1024 + 20);
       store.audit();
       assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(1);
-      assertThat(store.lookup(Samples.key(0))).isEmpty();
+      assertThat(Checks.isLost(store, 0)).isTrue();
       Checks.isConsistent(store);
     }
   }
@@ -120,7 +120,7 @@ class AuditTest {
       machine.flip(first(BLOB), 290_000);
       store.audit();
       assertThat(store.auditReport().damagedSinceOpen()).isEqualTo(1);
-      assertThat(Everything.of(store)).hasSize(11);
+      assertThat(Everything.sound(store)).hasSize(11);
       Checks.isConsistent(store);
     }
   }
@@ -157,7 +157,7 @@ class AuditTest {
       store.audit();
 
       assertThat(store.auditReport().damagedSinceOpen()).isPositive();
-      assertThat(store.lookup(Samples.key(0))).isEmpty();
+      assertThat(Checks.isLost(store, 0)).isTrue();
       assertThat(store.lookup(Samples.key(8))).isPresent();
     }
   }

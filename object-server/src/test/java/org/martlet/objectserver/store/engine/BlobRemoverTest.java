@@ -100,8 +100,8 @@ class BlobRemoverTest {
   @Test
   void aFailedRemovalTakesTheDeviceOfflineAndTheNextStartRepeatsIt() throws IOException {
     fill(1);
-    machine.faults.inject(DiskOperation.DELETE, BLOB, Fault.IO_ERROR);
     try (LogDeviceStore store = machine.open()) {
+      machine.faults.inject(DiskOperation.DELETE, BLOB, Fault.IO_ERROR);
       delete(store, 1);
       Checks.settle(store);
       assertThat(store.status()).isInstanceOf(DeviceStatus.Offline.class);

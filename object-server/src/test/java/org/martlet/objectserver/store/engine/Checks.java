@@ -182,6 +182,11 @@ final class Checks {
     }
   }
 
+  /// Whether a loss record has taken the place of a sample.
+  static boolean isLost(DeviceStore store, int n) throws StoreFault {
+    return store.lookup(Samples.key(n)).flatMap(found -> found.clocks().loss()).isPresent();
+  }
+
   static Map<ObjectKey, Long> dueMasks(DeviceStore store) throws StoreFault {
     Map<ObjectKey, Long> masks = new HashMap<>();
     for (DueMark mark : store.dueMarks(Optional.empty(), Integer.MAX_VALUE)) {

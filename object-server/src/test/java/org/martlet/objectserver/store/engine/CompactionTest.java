@@ -263,7 +263,7 @@ class CompactionTest {
       }
       store.compact();
       assertThat(store.compaction().removedVolumes()).isPositive();
-      assertThat(store.lookup(Samples.key(0))).as("its body was damaged").isEmpty();
+      assertThat(Checks.isLost(store, 0)).as("its body was damaged").isTrue();
       Checks.isConsistent(store);
     }
   }

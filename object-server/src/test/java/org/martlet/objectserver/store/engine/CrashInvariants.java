@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.IndexedObject;
@@ -133,13 +132,11 @@ final class CrashInvariants {
     assertThat(files).as("no orphan blob survives").isEqualTo(referenced);
   }
 
-  /// From format 5 on, a start looks only for the files that its notes name. This disk may also
+  /// A start looks only for the files that its notes name. This disk may also
   /// bring back one that was removed long before, which a journalling file system does not.
   static void noOrphanBlobSurvivesScrubbing(Machine machine, LogDeviceStore store) {
-    if (store.format() >= DeviceIdentity.SCALE_FORMAT) {
-      store.audit();
-      Checks.settle(store);
-    }
+    store.audit();
+    Checks.settle(store);
     noOrphanBlobSurvives(machine);
   }
 

@@ -15,14 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.CrashChoice;
-import org.martlet.common.model.Digest;
-import org.martlet.common.model.PartitionId;
+import org.martlet.common.disk.DiskFile;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DueTargets;
 import org.martlet.objectserver.store.Mutation;
 import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.OpenObject;
-import org.martlet.objectserver.store.PolicyStatistics;
 import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.RecoveryReport;
 import org.martlet.objectserver.store.StoreFault;
@@ -66,12 +64,11 @@ class DamageTest {
     machine.flip(file(".vol"), VOLUME_HEADER + 400);
     try (DeviceStore store = machine.open()) {
       assertThatThrownBy(() -> store.open(Samples.key(1))).isInstanceOf(StoreFault.Damaged.class);
-      assertThat(store.open(Samples.key(1))).isEmpty();
-      assertThat(store.statistics(1)).isEqualTo(PolicyStatistics.ZERO);
-      assertThat(store.partitionDigest(1, 0, new PartitionId(0))).isEqualTo(Digest.ZERO);
+      assertThat(Checks.isLost(store, 1)).isTrue();
+      assertThat(store.statistics(1).bytes()).isZero();
     }
     try (LogDeviceStore store = machine.withoutIndex().open()) {
-      assertThat(store.lookup(Samples.key(1))).isEmpty();
+      assertThat(Checks.isLost(store, 1)).isTrue();
       assertThat(store.lookup(Samples.key(2))).isPresent();
       var push =
           new Mutation.Apply(
@@ -96,7 +93,7 @@ class DamageTest {
         assertThatThrownBy(() -> object.read(100_000, into)).isInstanceOf(StoreFault.Damaged.class);
         assertThat(into.position()).isZero();
       }
-      assertThat(store.lookup(Samples.key(1))).isEmpty();
+      assertThat(Checks.isLost(store, 1)).isTrue();
       store.submit(Samples.delete(2, 1)).join();
       store.submit(Samples.delete(2, 2)).join();
       assertThat(file("/quarantine/blob-")).isNotNull();
@@ -117,7 +114,7 @@ class DamageTest {
       Samples.putBlob(store, 3, 100, LARGE);
       machine.disk.delete(file("/blobs/"));
       assertThatThrownBy(() -> store.open(Samples.key(3))).isInstanceOf(StoreFault.Damaged.class);
-      assertThat(store.lookup(Samples.key(3))).isEmpty();
+      assertThat(Checks.isLost(store, 3)).isTrue();
     }
   }
 
@@ -128,14 +125,15 @@ class DamageTest {
         put(store, n);
       }
     }
+    // A rebuild reads only the volumes that have no summary.
+    machine.lowerToFormat4();
     Path volume = file(".vol");
     int recordLength = (machine.disk.contents().get(volume).length - VOLUME_HEADER) / 5;
     machine.flip(volume, VOLUME_HEADER + 2L * recordLength + 20);
     try (LogDeviceStore store = machine.withoutIndex().open()) {
       assertThat(store.recovery().damagedBytes()).isEqualTo(recordLength);
       assertThat(store.recovery().cutBytes()).isZero();
-      assertThat(Everything.of(store)).hasSize(4);
-      assertThat(store.lookup(Samples.key(2))).isEmpty();
+      assertThat(Everything.sound(store)).as("one wrong bit of a header is corrected").hasSize(5);
       Checks.isConsistent(store);
     }
   }
@@ -154,7 +152,7 @@ class DamageTest {
   }
 
   @Test
-  void aVolumeThatIsLostTakesItsObjectsOutOfTheIndex() throws IOException {
+  void aVolumeWithoutHeadersGoesToQuarantineAndItsObjectsAreRestored() throws IOException {
     try (DeviceStore store = machine.open(Machine.smallConfig())) {
       for (int n = 0; n < 20; n++) {
         put(store, n);
@@ -162,16 +160,18 @@ class DamageTest {
       store.caughtUp(0, Instant.EPOCH);
       assertThat(store.knowsAll(0)).isTrue();
     }
+    // A start reads only the headers that are not in the table of volumes.
+    machine.lowerToFormat4();
     Path first = file("00000001.vol");
     machine.flip(first, 10);
     machine.flip(first, 600);
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       assertThat(store.recovery().indexRebuilt()).isTrue();
-      assertThat(Everything.of(store)).hasSizeBetween(1, 19);
+      assertThat(Everything.sound(store)).hasSize(20);
       Checks.isConsistent(store);
       assertThat(file("/quarantine/00000001.vol")).isNotNull();
       assertThat(store.knowsAll(0)).as("it may have lost a promise").isFalse();
-      assertThat(put(store, 1)).isInstanceOf(MutationOutcome.Stored.class);
+      assertThat(put(store, 20)).isInstanceOf(MutationOutcome.Stored.class);
     }
   }
 
@@ -246,7 +246,7 @@ class DamageTest {
     assertThat(cutOff).hasSizeGreaterThan(10);
     for (Machine next : cutOff) {
       try (LogDeviceStore store = next.open(Machine.smallConfig())) {
-        assertThat(Everything.of(store)).hasSizeLessThan(20);
+        assertThat(Everything.sound(store)).hasSizeLessThan(20);
         assertThat(store.knowsAll(0)).as("crash %d", cutOff.indexOf(next)).isFalse();
       }
     }
@@ -262,13 +262,19 @@ class DamageTest {
       crashed = machine.asAfter(CrashChoice.keepNothing());
     }
     Machine damaged = loss == Loss.AN_INDEXED_VOLUME ? machine : crashed;
+    if (loss != Loss.A_VOLUME_AFTER_THE_INDEX) {
+      // With its notes, a start would not read the damaged bytes.
+      damaged.lowerToFormat4();
+    }
     Path second = damaged.volumes().get(1);
     if (loss == Loss.A_RECORD_AFTER_THE_INDEX) {
       damaged.flip(second, VOLUME_HEADER + 10);
       damaged.flip(second, VOLUME_HEADER + 11);
     } else {
-      damaged.flip(second, 10);
-      damaged.flip(second, 600);
+      try (DiskFile file = damaged.disk.openForWrite(second)) {
+        file.write(ByteBuffer.allocate((int) file.size()), 0);
+        file.force(true);
+      }
     }
     return damaged;
   }

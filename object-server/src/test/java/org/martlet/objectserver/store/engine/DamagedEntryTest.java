@@ -44,7 +44,7 @@ class DamagedEntryTest {
   private static final ObjectKey KEY = Samples.key(1);
   private static final long ENTRY = VolumeInfo.FIRST_RECORD;
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
   private ObjectRecord newest;
   private ObjectRecord meanwhile;
 

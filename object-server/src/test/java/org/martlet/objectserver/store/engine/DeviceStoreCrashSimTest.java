@@ -84,7 +84,7 @@ class DeviceStoreCrashSimTest {
   private static final class Run {
     private final Random random;
     private final DeviceStoreConfig config;
-    private Machine machine = Machine.ofNewestFormat();
+    private Machine machine = Machine.fresh();
     private final Reference reference = new Reference();
     private int removedVolumes;
     private int forgotten;

@@ -35,7 +35,7 @@ class DeviceStoreModelTest {
 
   @Property(tries = 250)
   void answersAndHoldsWhatTheReferenceDoes(@ForAll("steps") List<Step> steps) throws IOException {
-    Machine machine = Machine.ofNewestFormat();
+    Machine machine = Machine.fresh();
     LogDeviceStore store = machine.open(Machine.smallConfig());
     Reference reference = new Reference();
     for (Step step : steps) {

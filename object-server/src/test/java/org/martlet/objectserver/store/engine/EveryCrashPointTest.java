@@ -49,7 +49,7 @@ class EveryCrashPointTest {
           "QERG", // a record that was not synced and is kept
           "PSQSRG"); // several epochs
 
-  /// The same for devices of format 2, with [SteppedDevice#NEW_LETTERS].
+  /// Histories with [SteppedDevice#NEW_LETTERS].
   private static final List<String> NEW_HISTORIES =
       List.of(
           "",
@@ -127,7 +127,7 @@ class EveryCrashPointTest {
     List<CrashState> states = new ArrayList<>();
     AtomicInteger calls = new AtomicInteger();
     Runnable[] look = {() -> {}};
-    try (SteppedDevice device = new SteppedDevice(() -> look[0].run(), letters)) {
+    try (SteppedDevice device = new SteppedDevice(() -> look[0].run())) {
       Runnable atCall =
           () -> add(device.machine(), letters + "@" + calls.getAndIncrement(), device, states);
       if (letters.isEmpty()) {
@@ -201,13 +201,13 @@ class EveryCrashPointTest {
     Map<ObjectKey, Reference.Held> found;
     Machine again;
     try {
-      if (state.name().contains("x@")) {
+      if (state.name().matches(".*[xX]@.*")) {
         // The power may have gone before the damage was met.
         for (IndexedObject object : Everything.of(store)) {
           try {
             SteppedDevice.body(store, object.key());
           } catch (StoreFault.Damaged e) {
-            assertThat(object.key().isFragment()).isTrue();
+            assertThat(object.key().isFragment() || object.key().equals(SteppedDevice.A)).isTrue();
           }
         }
       }

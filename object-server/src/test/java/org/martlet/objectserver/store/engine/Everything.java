@@ -21,4 +21,9 @@ final class Everything {
     }
     return all;
   }
+
+  /// All records but the loss records.
+  static List<IndexedObject> sound(DeviceStore store) throws StoreFault {
+    return of(store).stream().filter(object -> object.clocks().loss().isEmpty()).toList();
+  }
 }

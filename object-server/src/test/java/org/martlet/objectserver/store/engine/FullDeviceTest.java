@@ -13,7 +13,6 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.disk.SpaceUse;
 import org.martlet.common.kv.KeyValueFamily;
@@ -38,7 +37,7 @@ class FullDeviceTest {
   private static final byte[] BODY = Samples.body(1, 20_000);
   private static final MutationOutcome FULL = new MutationOutcome.InsufficientStorage();
 
-  private final Machine machine = Machine.ofFormat(DeviceIdentity.FORMAT_VERSION);
+  private final Machine machine = Machine.fresh();
   private LogDeviceStore store;
 
   @BeforeEach

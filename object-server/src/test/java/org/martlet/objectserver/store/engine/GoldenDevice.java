@@ -3,6 +3,7 @@ package org.martlet.objectserver.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.martlet.common.disk.DiskFile;
 import org.martlet.common.disk.DiskOperation;
 import org.martlet.common.disk.FaultyDisk.Fault;
@@ -176,6 +179,27 @@ final class GoldenDevice {
 
   private static byte[] hex(String digits) {
     return HexFormat.of().parseHex(digits);
+  }
+
+  /// The SHA-256 of each file of a machine's log, and that of its index.
+  static String checksums(Machine machine) {
+    Map<String, byte[]> parts = new TreeMap<>();
+    machine
+        .disk
+        .contents()
+        .forEach((path, bytes) -> parts.put("" + Machine.ROOT.relativize(path), bytes));
+    parts.keySet().removeIf(name -> !name.matches("(volumes|blobs)/.*"));
+    parts.put("index", indexText(machine).getBytes(StandardCharsets.US_ASCII));
+    StringBuilder text = new StringBuilder();
+    parts.forEach(
+        (name, bytes) -> text.append(Hashing.sha256().hashBytes(bytes) + " " + name + "\n"));
+    return text.toString();
+  }
+
+  /// Asserts that a machine has the bytes that format 5 first gave the same changes.
+  static void assertWrittenAsEver(Machine machine, String name) {
+    assertThat(Path.of("src/test/resources/golden/format-5-checksums", name + ".txt"))
+        .hasContent(checksums(machine));
   }
 
   /// The index of a machine in the form of the golden one.

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,20 +94,16 @@ class GoldenFormat2Test {
 
   @Test
   void writesTheSameBytesAsEver() throws IOException {
-    Machine machine = Machine.ofFormat(2);
+    Machine machine = Machine.fresh();
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       write(store);
-      Map<Path, byte[]> contents = machine.disk.contents();
-      for (String file : FILES) {
-        assertThat(contents.get(Machine.ROOT.resolve(file))).as(file).isEqualTo(golden(file));
-      }
-      assertThat(contents).as("and object.lock").hasSize(FILES.size() + 1);
+      GoldenDevice.assertWrittenAsEver(machine, "versions");
     }
   }
 
   @Test
   void readsWhatWasOnceWritten() throws IOException {
-    Machine written = Machine.ofFormat(2);
+    Machine written = Machine.fresh();
     Map<String, Object> expected;
     try (LogDeviceStore store = written.open(Machine.smallConfig())) {
       write(store);
@@ -120,7 +115,6 @@ class GoldenFormat2Test {
     }
     for (boolean rebuilt : List.of(true, false)) {
       try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
-        assertThat(store.format()).isEqualTo(2);
         assertThat(store.recovery().indexRebuilt()).isEqualTo(rebuilt);
         assertThat(store.recovery().damagedBytes()).isZero();
         assertThat(summary(store)).isEqualTo(expected);
@@ -132,11 +126,11 @@ class GoldenFormat2Test {
   private static Map<String, Object> summary(DeviceStore store) throws StoreFault {
     Map<String, Object> summary = new TreeMap<>();
     for (IndexedObject object : Everything.of(store)) {
-      summary.put(object.key().toString(), store.read(object.key()).orElseThrow());
+      summary.put(object.key().toString(), store.read(object.key()).orElseThrow().record());
       summary.put("current " + object.key().hash(), store.current(object.key().own()));
     }
     summary.put("due", Checks.dueMasks(store));
-    summary.put("queue", store.queue(0, 100));
+    summary.put("queue", store.queue(0, 100).stream().map(IndexedObject::key).toList());
     return summary;
   }
 

@@ -58,7 +58,7 @@ class GoldenFormat5Test {
 
   @Test
   void writesTheSameBytesAsEver() throws IOException {
-    Machine machine = Machine.ofFormat(5);
+    Machine machine = Machine.fresh();
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       write(store);
     }
@@ -73,7 +73,7 @@ class GoldenFormat5Test {
   @Test
   void readsWhatWasOnceWritten() throws IOException {
     Reference expected;
-    try (LogDeviceStore store = Machine.ofFormat(5).open(Machine.smallConfig())) {
+    try (LogDeviceStore store = Machine.fresh().open(Machine.smallConfig())) {
       expected = write(store);
     }
     Machine machine = Machine.fresh();

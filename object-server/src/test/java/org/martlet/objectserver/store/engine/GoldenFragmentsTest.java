@@ -13,7 +13,6 @@ import org.martlet.common.kv.WriteMode;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.store.Mutation;
-import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.StoreFault;
 
 /// A device with fragments, a coded record and the note of the one that it replaced, and its index,
@@ -41,21 +40,17 @@ class GoldenFragmentsTest {
 
   @Test
   void writesTheSameBytesAsEver() throws IOException {
-    Machine machine = Machine.ofFormat(3);
+    Machine machine = Machine.fresh();
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       write(store);
-      for (String file : FILES) {
-        assertThat(FOLDER.resolve(file))
-            .hasBinaryContent(machine.disk.contents().get(Machine.ROOT.resolve(file)));
-      }
-      assertThat(FOLDER.resolve("index.txt")).hasContent(GoldenDevice.indexText(machine));
+      GoldenDevice.assertWrittenAsEver(machine, "fragments");
     }
   }
 
   @Test
   void readsWhatWasOnceWritten() throws IOException {
     Reference expected;
-    try (LogDeviceStore store = Machine.ofFormat(3).open(Machine.smallConfig())) {
+    try (LogDeviceStore store = Machine.fresh().open(Machine.smallConfig())) {
       expected = write(store);
     }
     assertThat(expected.all()).hasSize(4);
@@ -72,16 +67,8 @@ class GoldenFragmentsTest {
   }
 
   @Test
-  void aDeviceOfFormat2TakesNoFragment() throws IOException {
-    try (LogDeviceStore store = Machine.ofFormat(2).open(Machine.smallConfig())) {
-      assertThat(store.submit(Samples.putFragment(store, 2, FIRST, 0, SMALL)).join())
-          .isEqualTo(new MutationOutcome.OldFormat());
-    }
-  }
-
-  @Test
   void theAuditFindsThatTheIndexHasLostItsSums() throws IOException {
-    Machine machine = Machine.ofFormat(3);
+    Machine machine = Machine.fresh();
     try (LogDeviceStore store = machine.open(Machine.smallConfig())) {
       write(store);
     }

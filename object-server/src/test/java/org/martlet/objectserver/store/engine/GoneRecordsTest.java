@@ -14,7 +14,7 @@ class GoneRecordsTest {
   private static final int OBJECTS = 300;
   private static final int GONE_BYTES = 72;
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
   private final int[] kept = IntStream.range(0, OBJECTS).toArray();
   private int next = OBJECTS;
 

@@ -39,7 +39,7 @@ class HardDiskTest {
   private static final int PIECE = 128 << 10;
   private static final DeviceStoreConfig CONFIG = Machine.config().on(DiskKind.HDD);
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
   private final ReadCounts reads = machine.faults.reads();
 
   /// Reads objects 0 and 1 side by side, as two clients do.
@@ -197,7 +197,7 @@ class HardDiskTest {
             .toList();
     long longestCut = 0;
     for (int call = 1, stored = 0; stored < bodies.size(); call++) {
-      Machine doomed = Machine.ofNewestFormat();
+      Machine doomed = Machine.fresh();
       stored = storeUntil(call, doomed, bodies);
       try (LogDeviceStore store = doomed.crash(CrashChoice.random(new Random(call))).open(CONFIG)) {
         longestCut = Math.max(longestCut, store.recovery().cutBytes());

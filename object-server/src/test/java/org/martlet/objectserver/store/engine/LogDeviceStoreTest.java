@@ -173,6 +173,7 @@ class LogDeviceStoreTest {
     }
     for (int partPower : List.of(before.leafBits() + 1, before.leafBits() + 3, 8)) {
       try (LogDeviceStore store = machine.open(before.forPartPower(partPower))) {
+        store.refineDigests(partPower);
         assertThat(store.leafBits()).isGreaterThanOrEqualTo(partPower);
         Checks.isConsistent(store);
       }

@@ -63,7 +63,7 @@ class LongRecordTest {
           assertThatThrownBy(() -> object.read(0, into)).isInstanceOf(StoreFault.Damaged.class);
           assertThat(into.position()).isZero();
         }
-        assertThat(store.isQuarantined(Samples.key(1))).isTrue();
+        assertThat(Checks.isLost(store, 1)).isTrue();
       }
     }
   }

@@ -43,7 +43,7 @@ class LossRecordTest {
   private static final byte[] NEW = Samples.body(2, 100);
   private static final ObjectKey KEY = Samples.key(1);
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
 
   /// Each state lies in a volume of its own.
   @BeforeEach

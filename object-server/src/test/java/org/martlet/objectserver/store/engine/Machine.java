@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.martlet.common.device.DeviceIdentity;
+import org.martlet.common.device.OldDevices;
 import org.martlet.common.device.RejoinRule;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.CrashDisk;
@@ -27,10 +28,14 @@ import org.martlet.common.disk.PowerSwitch;
 import org.martlet.common.disk.RealDisk;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.kv.InMemoryKeyValues;
+import org.martlet.common.kv.KeyValueFamily;
 import org.martlet.common.kv.KeyValueOpener;
+import org.martlet.common.kv.KeyValueStore;
 import org.martlet.common.kv.StandInThreads;
+import org.martlet.common.kv.WriteMode;
 import org.martlet.common.model.ByteSize;
 import org.martlet.common.runtime.LoopTimer;
+import org.martlet.objectserver.index.ObjectIndex;
 import org.martlet.objectserver.store.DeviceStore;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.StoreEnvironment;
@@ -48,7 +53,6 @@ final class Machine {
   final AtomicLong millis;
   private final AtomicLong wallAhead = new AtomicLong();
   private final Random random;
-  private int format = DeviceIdentity.FIRST_FORMAT;
 
   private Machine(
       PowerSwitch power, CrashDisk disk, InMemoryKeyValues databases, long millis, long seed) {
@@ -67,17 +71,6 @@ final class Machine {
         power, new CrashDisk(power, ROOT), new InMemoryKeyValues(power), 1_700_000_000_000L, 1);
   }
 
-  /// A machine whose device is made in the newest format.
-  static Machine ofNewestFormat() {
-    return ofFormat(DeviceIdentity.FORMAT_VERSION);
-  }
-
-  static Machine ofFormat(int format) {
-    Machine machine = fresh();
-    machine.format = format;
-    return machine;
-  }
-
   /// A machine that is switched on with this disk and these databases.
   ///
   /// @param seed of what it draws at random
@@ -88,15 +81,12 @@ final class Machine {
   /// What a power loss would leave at this moment; this machine runs on.
   Machine asAfter(CrashChoice choice) {
     PowerSwitch back = new PowerSwitch();
-    Machine after =
-        new Machine(
-            back,
-            disk.crash(choice, back),
-            databases.crash(choice, back),
-            millis.get(),
-            random.nextLong());
-    after.format = format;
-    return after;
+    return new Machine(
+        back,
+        disk.crash(choice, back),
+        databases.crash(choice, back),
+        millis.get(),
+        random.nextLong());
   }
 
   /// The machine after a power loss.
@@ -116,10 +106,26 @@ final class Machine {
 
   /// The same machine without an index: every restart has to rebuild it.
   Machine withoutIndex() {
-    Machine bare =
-        new Machine(power, disk, new InMemoryKeyValues(power), millis.get(), random.nextLong());
-    bare.format = format;
-    return bare;
+    return new Machine(power, disk, new InMemoryKeyValues(power), millis.get(), random.nextLong());
+  }
+
+  /// Makes the closed device one of format 4, which has no summaries and no notes for a start.
+  void lowerToFormat4() throws IOException {
+    for (Path file : files(path -> path.toString().matches(".*\\.(sum|uploads)"))) {
+      disk.delete(file);
+      disk.syncDirectory(file.getParent());
+    }
+    try (KeyValueStore index = databases.open(ROOT.resolve("index"), ObjectIndex.families())) {
+      KeyValueFamily meta = ObjectIndex.families().getLast();
+      index.write(
+          index
+              .newBatch()
+              .deleteRange(meta, new byte[] {'h'}, new byte[] {'i'})
+              .deleteRange(meta, new byte[] {'r'}, new byte[] {'s'}),
+          WriteMode.NO_LOG);
+      index.flush();
+    }
+    OldDevices.setFormat(disk, ROOT, 4);
   }
 
   static DeviceStoreConfig config() {
@@ -187,7 +193,7 @@ final class Machine {
     if (!DeviceIdentity.isPresent(faults, ROOT)) {
       long high = (random.nextLong() & ~0xf000L) | 0x4000L;
       long low = (random.nextLong() & ~(3L << 62)) | (1L << 63);
-      DeviceIdentity.create(faults, ROOT, CLUSTER, new UUID(high, low), format);
+      DeviceIdentity.create(faults, ROOT, CLUSTER, new UUID(high, low));
     }
   }
 

@@ -42,7 +42,7 @@ class ManyVersionsTest {
 
   @Test
   void eachRequestLooksAtWhatItIsAbout() throws Exception {
-    Machine machine = Machine.ofNewestFormat();
+    Machine machine = Machine.fresh();
     machine.initialise();
     CountedKeyValues index = new CountedKeyValues(machine.databases);
     try (LogDeviceStore store =

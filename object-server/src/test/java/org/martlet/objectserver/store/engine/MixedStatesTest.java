@@ -38,9 +38,8 @@ class MixedStatesTest {
       store.checkpoint();
       try (LogDeviceStore restored = mixed(earlier, machine).open(Machine.smallConfig())) {
         assertThat(restored.recovery().indexRebuilt()).isTrue();
-        assertThat(restored.lookup(Samples.key(2))).isEmpty();
-        assertThat(restored.lookup(Samples.key(1)).orElseThrow().clocks().data())
-            .isEqualTo(Samples.at(10));
+        assertThat(Checks.isLost(restored, 2)).isTrue();
+        assertThat(Checks.isLost(restored, 1)).as("its earlier state stays hidden").isTrue();
         Checks.isConsistent(restored);
       }
     }

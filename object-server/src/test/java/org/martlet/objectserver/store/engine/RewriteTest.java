@@ -33,7 +33,7 @@ class RewriteTest {
   private static final byte[] SEALED = Samples.body(1, 1300);
   private static final int OBJECTS = 10;
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
 
   private static void store(DeviceStore store, Mutation change) {
     assertThat(store.submit(change).join()).isInstanceOf(MutationOutcome.Stored.class);

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.martlet.common.device.DeviceRefused;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskFile;
+import org.martlet.common.disk.DiskOperation;
+import org.martlet.common.disk.FaultyDisk.Fault;
 import org.martlet.common.model.ByteSize;
 import org.martlet.objectserver.state.ObjectKey;
 import org.martlet.objectserver.store.DeviceStoreConfig;
@@ -64,7 +66,7 @@ class RotCampaignTest {
   void fill() throws IOException {
     try (LogDeviceStore store = device.open(config())) {
       fill(store);
-      newest = CrashInvariants.found(store);
+      newest = sound(store);
       store.audit();
     }
     device.files(path -> path.toString().endsWith(".vol")).stream()
@@ -107,6 +109,10 @@ class RotCampaignTest {
     Path volume = device.volumes().getLast();
     device.flip(volume, content(volume).length - 500);
     assertThat(catchDamage(() -> store.open(Samples.key(8)).orElseThrow().close())).isTrue();
+    // A damaged tombstone leaves no loss record, but an entry of the kind "quarantine".
+    submit(store, Samples.delete(12, 10));
+    device.faults.inject(DiskOperation.READ, Fault.WRONG_BYTES);
+    assertThat(catchDamage(() -> store.open(Samples.key(12)).orElseThrow().close())).isTrue();
     submit(store, Samples.put(9, 10, BLOCKS));
     submit(store, Samples.put(10, 10, SMALL));
     submit(store, Samples.put(11, 10, SMALL));
@@ -140,8 +146,15 @@ class RotCampaignTest {
 
   /// Keeps every state that anybody was ever told of.
   private void note(LogDeviceStore store) throws IOException {
-    CrashInvariants.found(store)
+    sound(store)
         .forEach((key, held) -> history.computeIfAbsent(key, k -> new HashSet<>()).add(held));
+  }
+
+  /// What a device holds, without the loss records that stand for damaged objects.
+  private static Map<ObjectKey, Reference.Held> sound(LogDeviceStore store) throws IOException {
+    Map<ObjectKey, Reference.Held> found = CrashInvariants.found(store);
+    found.values().removeIf(held -> held.record().state().data().loss().isPresent());
+    return found;
   }
 
   private interface Read {
@@ -228,7 +241,7 @@ class RotCampaignTest {
               || (recovery.indexRebuilt() && when != When.AND_THE_INDEX_IS_LOST);
       Checks.isConsistent(store);
       Set<ObjectKey> lost = new HashSet<>(newest.keySet());
-      lost.removeAll(CrashInvariants.found(store).keySet());
+      lost.removeAll(sound(store).keySet());
       assertThat(store.submit(Samples.put(PUT_AFTERWARDS, 100, SMALL)).join())
           .as("puts go on: %s", field)
           .isInstanceOf(MutationOutcome.Stored.class);
@@ -251,6 +264,9 @@ class RotCampaignTest {
   private void read(LogDeviceStore store, ObjectKey key, When when) throws IOException {
     try (OpenObject open = store.open(key).orElseThrow()) {
       var state = open.object().record();
+      if (state.state().data().loss().isPresent()) {
+        return;
+      }
       if (when == When.AND_THE_INDEX_IS_LOST) {
         assertThat(history.get(key)).extracting(Reference.Held::record).contains(state);
       } else {
@@ -264,13 +280,14 @@ class RotCampaignTest {
     }
   }
 
-  /// A rebuild of the index does not bring back what went to quarantine.
+  /// A rebuild of the index brings back no earlier state. It may restore the newest one, if that can
+  /// be corrected.
   private void nothingComesBack(RotField field, Finding finding) throws IOException {
     try (LogDeviceStore again = finding.machine().withoutIndex().open(config())) {
-      Map<ObjectKey, Reference.Held> found = new HashMap<>(CrashInvariants.found(again));
+      Map<ObjectKey, Reference.Held> found = new HashMap<>(sound(again));
       found.remove(Samples.key(PUT_AFTERWARDS));
       Map<ObjectKey, Reference.Held> expected = new HashMap<>(newest);
-      finding.lost().forEach(expected::remove);
+      finding.lost().stream().filter(key -> !found.containsKey(key)).forEach(expected::remove);
       assertThat(found).as("after a rebuild, %s", field).isEqualTo(expected);
     }
   }
@@ -379,12 +396,12 @@ class RotCampaignTest {
       noticed |= store.recovery().indexRebuilt() || store.recovery().damagedBytes() > 0;
       assertThat(noticed).as("noticed: %s of %s", loss, file).isTrue();
       Checks.isConsistent(store);
-      found = CrashInvariants.found(store);
+      found = sound(store);
       assertThat(store.submit(Samples.put(PUT_AFTERWARDS, 100, SMALL)).join())
           .isInstanceOf(MutationOutcome.Stored.class);
     }
     try (LogDeviceStore again = machine.open(config())) {
-      Map<ObjectKey, Reference.Held> later = new HashMap<>(CrashInvariants.found(again));
+      Map<ObjectKey, Reference.Held> later = new HashMap<>(sound(again));
       later.remove(Samples.key(PUT_AFTERWARDS));
       assertThat(later).as("opened again: %s of %s", loss, file).isEqualTo(found);
     }
@@ -397,7 +414,7 @@ class RotCampaignTest {
       Machine machine = device.asAfter(CrashChoice.keepEverything());
       machine.flip(identity, offset);
       try (LogDeviceStore store = machine.open(config())) {
-        assertThat(CrashInvariants.found(store)).as("byte " + offset).isEqualTo(newest);
+        assertThat(sound(store)).as("byte " + offset).isEqualTo(newest);
       } catch (DeviceRefused e) {
         assertThat(e.getMessage()).contains(Machine.ROOT.toString());
       }

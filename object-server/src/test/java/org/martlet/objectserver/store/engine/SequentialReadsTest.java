@@ -156,7 +156,7 @@ class SequentialReadsTest {
       machine.flip(
           machine.files(path -> path.toString().contains("/blobs/")).getFirst(), large.length + 40);
       assertThatThrownBy(() -> readWhole(store)).isInstanceOf(StoreFault.Damaged.class);
-      assertThat(store.lookup(Samples.key(1))).isEmpty();
+      assertThat(Checks.isLost(store, 1)).isTrue();
     }
   }
 

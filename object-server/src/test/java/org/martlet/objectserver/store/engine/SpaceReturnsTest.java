@@ -39,7 +39,7 @@ import org.martlet.objectserver.store.OpenObject;
 class SpaceReturnsTest {
   private static final int BODY_BYTES = 20_000;
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
   private LogDeviceStore store;
   private int ticks = 10;
 

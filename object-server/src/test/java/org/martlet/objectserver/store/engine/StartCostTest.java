@@ -17,7 +17,6 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.martlet.common.budget.DiskBudget;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.disk.DiskInjection;
 import org.martlet.common.disk.DiskOperation;
@@ -35,9 +34,8 @@ class StartCostTest {
   private static final Path NOTE = Machine.ROOT.resolve("object.uploads");
   private static final DeviceStoreConfig CONFIG = Machine.smallConfig();
   private static final byte[] BODY = Samples.body(1, 2900);
-  private static final int FORMAT = DeviceIdentity.SCALE_FORMAT;
 
-  private final Machine machine = Machine.ofFormat(FORMAT);
+  private final Machine machine = Machine.fresh();
 
   /// Half of the objects are blobs, and a volume has five or six.
   private static void fill(LogDeviceStore store, int objects) throws IOException {
@@ -74,7 +72,7 @@ class StartCostTest {
 
   /// The power goes a little after a flush of the index, in the middle of an upload.
   private static Machine crashed(int objects) throws IOException {
-    Machine machine = Machine.ofFormat(FORMAT);
+    Machine machine = Machine.fresh();
     try (LogDeviceStore store = machine.open(CONFIG)) {
       fill(store, objects);
       store.checkpoint();
@@ -94,8 +92,7 @@ class StartCostTest {
       throws IOException {
     List<Cost> costs = new ArrayList<>();
     for (int objects : List.of(2 * BlobIds.AT_ONCE, 20 * BlobIds.AT_ONCE)) {
-      costs.add(
-          costOfStart(afterCrash ? crashed(objects) : filled(Machine.ofFormat(FORMAT), objects)));
+      costs.add(costOfStart(afterCrash ? crashed(objects) : filled(Machine.fresh(), objects)));
     }
 
     reporter.publishEntry("costs", costs.toString());
@@ -107,12 +104,11 @@ class StartCostTest {
   }
 
   @Test
-  void aDeviceGetsItsNotesWhileItServesOnceItIsRaised() throws IOException {
-    Machine old = filled(Machine.ofFormat(4), 60);
-    assertThat(old.files(path -> path.equals(NOTE) || path.toString().endsWith(".sum"))).isEmpty();
+  void aDeviceOfAnOlderFormatGetsItsNotesAtItsFirstStart() throws IOException {
+    Machine old = filled(Machine.fresh(), 60);
+    old.lowerToFormat4();
     try (LogDeviceStore store = old.open(CONFIG)) {
       store.newBlob().write(ByteBuffer.wrap(BODY));
-      store.raiseFormat(5);
     }
 
     Cost cost = costOfStart(old);

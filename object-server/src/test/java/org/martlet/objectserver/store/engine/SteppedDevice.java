@@ -22,8 +22,10 @@ import org.martlet.common.model.Facet;
 import org.martlet.common.model.Timestamp;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.objectserver.state.DataVersion;
+import org.martlet.objectserver.state.LossRecords;
 import org.martlet.objectserver.state.Metadata;
 import org.martlet.objectserver.state.ObjectKey;
+import org.martlet.objectserver.state.ObjectRecord;
 import org.martlet.objectserver.store.DeviceStoreConfig;
 import org.martlet.objectserver.store.DueMark;
 import org.martlet.objectserver.store.DueTargets;
@@ -45,7 +47,7 @@ import org.martlet.objectserver.store.StoreFault;
 /// | `O` | post to A |
 /// | `D` | delete A, also where it is not there |
 /// | `F` | forget A: drop the object, or purge the tombstone |
-/// | `X` | read wrong bytes of A, so that it goes to quarantine |
+/// | `X` | damage A, and read it |
 /// | `W` | put A and B inline, in one group |
 /// | `Q` | put object B inline, with listing updates due |
 /// | `R` | roll: put one more filler, so large that the next operation makes a new volume |
@@ -72,10 +74,10 @@ import org.martlet.objectserver.store.StoreFault;
 final class SteppedDevice implements AutoCloseable {
   static final String LETTERS = "PLODFXWQRGKCSTE";
 
-  /// Those that need a device of format 2.
+  /// Those of versions, registers, events and fragments.
   static final String NEW_LETTERS = "VBMUHNAYZJI";
 
-  private static final ObjectKey A = Samples.key(2);
+  static final ObjectKey A = Samples.key(2);
   private static final ObjectKey C = Samples.key(4);
   private static final int FILLERS = 10;
   private static final ObjectKey NOBODY = Samples.key(99);
@@ -93,11 +95,9 @@ final class SteppedDevice implements AutoCloseable {
   private int fillers;
 
   /// @param beforeCall is run before each disk call, the first opening's included
-  /// @param letters that will come: they say which format it has
-  SteppedDevice(Runnable beforeCall, String letters) throws IOException {
+  SteppedDevice(Runnable beforeCall) throws IOException {
     this.beforeCall = beforeCall;
-    boolean isNew = letters.chars().anyMatch(letter -> NEW_LETTERS.indexOf(letter) >= 0);
-    this.machine = isNew ? Machine.ofNewestFormat() : Machine.fresh();
+    this.machine = Machine.fresh();
     machine.initialise();
   }
 
@@ -144,7 +144,8 @@ final class SteppedDevice implements AutoCloseable {
     Optional<Reference.Held> a = known.get(A);
     return switch (letter) {
       case 'O' -> a.isPresent() && a.get().record().state().isLive();
-      case 'F', 'X' -> a.isPresent();
+      case 'F' -> a.isPresent();
+      case 'X' -> a.isPresent() && a.get().record().state().data().loss().isEmpty();
       case 'G' -> fillers > 0;
       case 'f', 'x' -> known.all().keySet().stream().anyMatch(ObjectKey::isFragment);
       case 'U' -> !versions().isEmpty();
@@ -174,12 +175,12 @@ final class SteppedDevice implements AutoCloseable {
       case 'S' -> restart(machine.asAfter(CrashChoice.keepNothing()));
       case 'T' -> tearPut();
       case 'E' -> failPut();
-      default -> stepOfFormat2(letter);
+      default -> stepOfVersions(letter);
     }
     Checks.settle(store);
   }
 
-  private void stepOfFormat2(char letter) throws IOException {
+  private void stepOfVersions(char letter) throws IOException {
     List<ObjectKey> versions = versions();
     switch (letter) {
       case 'V' -> submit(Samples.putVersion(2, ticks, Samples.body(ticks, 300)));
@@ -305,11 +306,18 @@ final class SteppedDevice implements AutoCloseable {
 
   private void quarantine(ObjectKey key) throws IOException {
     Reference after = known.copy();
-    after.set(key, Optional.empty());
+    ObjectRecord record = known.get(key).orElseThrow().record();
+    boolean hasBody = record.state().isLive();
+    after.set(
+        key,
+        hasBody && !key.isFragment()
+            ? Optional.of(
+                new Reference.Held(record.withState(LossRecords.withoutBody(record.state())), 0))
+            : Optional.empty());
     answer = new CompletableFuture<>();
     next = List.of(after);
-    if (key.isFragment()) {
-      // A rebuild restores a fragment whose bytes were only misread.
+    if (hasBody) {
+      // A rebuild restores a body whose bytes were only misread.
       damageBody(key);
     } else {
       machine.faults.inject(DiskOperation.READ, Fault.WRONG_BYTES);

@@ -29,7 +29,7 @@ class SummaryTest {
   private static final Predicate<Path> SUMMARY = path -> path.toString().endsWith(".sum");
   private static final DeviceStoreConfig CONFIG = Machine.smallConfig();
 
-  private final Machine machine = Machine.ofNewestFormat();
+  private final Machine machine = Machine.fresh();
 
   private static void fill(LogDeviceStore store, int from, int to, int bytes) {
     for (int n = from; n < to; n++) {
@@ -101,11 +101,13 @@ class SummaryTest {
   }
 
   @Test
-  void recordsBeforeASummaryBeginsAreReadFromTheVolume() throws IOException {
-    Machine raised = Machine.ofFormat(4);
+  void recordsFromBeforeSummariesAreReadFromTheirVolume() throws IOException {
+    Machine raised = Machine.fresh();
     try (LogDeviceStore store = raised.open(CONFIG)) {
       fill(store, 0, 3, 100);
-      store.raiseFormat(5);
+    }
+    raised.lowerToFormat4();
+    try (LogDeviceStore store = raised.open(CONFIG)) {
       fill(store, 3, 6, 100);
     }
 

@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.common.device.DeviceIdentity;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.common.kv.CountingKeyValues;
 import org.martlet.common.kv.KeyValueOpener;
@@ -37,9 +36,8 @@ import org.martlet.objectserver.store.Tombstones;
 /// How a device finds the tombstones that are past their time, and what it reads for that.
 class TombstonesTest {
   private static final long HOUR = 3600 * Timestamp.TICKS_PER_SECOND;
-  private static final int BY_TIME = DeviceIdentity.SCALE_FORMAT;
 
-  private Machine machine = Machine.ofFormat(BY_TIME);
+  private Machine machine = Machine.fresh();
   private final AtomicLong read = new AtomicLong();
 
   private LogDeviceStore open() throws IOException {
@@ -165,31 +163,8 @@ class TombstonesTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {100, 1000})
-  void anEarlierFormatIsScannedOnceAndAgainOnlyWhenATombstoneLapses(int objects)
-      throws IOException {
-    machine = Machine.ofFormat(BY_TIME - 1);
-    try (LogDeviceStore store = open()) {
-      submit(store, 0, objects, n -> Samples.put(n, 1, new byte[1]));
-      submit(store, 0, 1, n -> Samples.delete(n, 5 * HOUR));
-      read.set(0);
-      assertThat(lapsed(store, HOUR)).isEmpty();
-      assertThat(read.getAndSet(0)).isGreaterThanOrEqualTo(objects);
-      assertThat(lapsed(store, 2 * HOUR)).isEmpty();
-      assertThat(read.get()).isZero();
-      submit(store, 1, 2, n -> Samples.delete(n, 2));
-      assertThat(lapsed(store, 2 * HOUR)).isEqualTo(keys(1, 2));
-      assertThat(lapsed(store, 6 * HOUR)).hasSameElementsAs(keys(0, 2));
-    }
-    assertThat(byTime()).as("earlier releases would take it for damage").isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {BY_TIME - 1, BY_TIME})
-  void onlyTombstonesAreListedThatAreOldAndHaveNotChangedSinceTheMark(int format)
-      throws IOException {
-    machine = Machine.ofFormat(format);
+  @Test
+  void onlyTombstonesAreListedThatAreOldAndHaveNotChangedSinceTheMark() throws IOException {
     Tombstones.Wanted wanted;
     try (LogDeviceStore store = open()) {
       assertThat(lapsed(store, 1)).isEmpty();
@@ -209,10 +184,8 @@ class TombstonesTest {
 
   @Test
   void earlierTombstonesAreAddedWhileTheyChangeAndThePowerFails() throws IOException {
-    machine = Machine.ofFormat(BY_TIME - 1);
     LogDeviceStore first = open();
     submit(first, 0, 2500, n -> Samples.delete(n, 1 + n));
-    first.raiseFormat(BY_TIME);
     for (int piece = 0; piece < 2; piece++) {
       assertThat(first.tombstones().lapsed(before(first, HOUR), "", 7, () -> true).next())
           .isPresent();

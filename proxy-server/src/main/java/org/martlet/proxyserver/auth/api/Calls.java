@@ -55,7 +55,6 @@ final class Calls {
       case MISSING, GONE ->
           new ApiException(
               ApiCode.NO_SUCH_ACCOUNT, "There is no account of that name: create it first.");
-      case OLD_FORMAT -> new ApiException(501, failure.text(), new Headers());
       case FULL -> new ApiException(507, failure.text(), new Headers());
       default -> new ApiException(503, things + " cannot be reached now: try again.");
     };

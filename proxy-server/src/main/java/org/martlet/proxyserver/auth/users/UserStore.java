@@ -37,16 +37,7 @@ final class UserStore {
   /// @return false if the user exists
   boolean add(StoredUser user, KeyHash key) throws InterruptedException {
     byte[] content = document.write(user, key, random);
-    try {
-      return objects.replace(name(user.login()), Optional.empty(), content, Optional.empty());
-    } catch (Failure failure) {
-      if (failure.kind() != Failure.Kind.OLD_FORMAT) {
-        throw failure;
-      }
-      // Disks of format 1 have no conditional writes.
-      objects.write(name(user.login()), content, Optional.empty());
-      return true;
-    }
+    return objects.replace(name(user.login()), Optional.empty(), content, Optional.empty());
   }
 
   /// The first logins of an account.

@@ -129,7 +129,7 @@ public final class Acls {
   public void add(Caller caller, ObjectPath object, String acl, Headers attributes)
       throws InterruptedException {
     open(caller, object, acl);
-    objects.add(caller, object, acl, attributes);
+    objects.add(object, acl, attributes);
   }
 
   private void open(Caller caller, ObjectPath object, String acl) throws InterruptedException {

@@ -69,7 +69,7 @@ public final class EncryptionOffer {
     boolean isEncrypted =
         switch (bucket.mode()) {
           case SERVER_KEY, KMS -> true;
-          case DISKS -> hasEncryptedDisks || keys.canEncrypt();
+          case DISKS -> hasEncryptedDisks || keys.isConfigured();
           case NONE -> hasEncryptedDisks || keys.encryptsAll();
         };
     boolean isKms = bucket.mode() == BucketEncryption.Mode.KMS;
@@ -99,7 +99,7 @@ public final class EncryptionOffer {
   }
 
   private boolean hasOnlyDisks() {
-    return hasEncryptedDisks && !keys.canEncrypt();
+    return hasEncryptedDisks && !keys.isConfigured();
   }
 
   private void mustHaveKeys(boolean wouldDisksDo) {

@@ -6,13 +6,9 @@ import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.ListingAttributes;
-import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Errors;
-import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.storageservice.container.Caller;
-import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
-import org.martlet.storageservice.object.ObjectVersions;
 
 /// GetBucketNotificationConfiguration and PutBucketNotificationConfiguration.
 ///
@@ -23,13 +19,11 @@ public final class Notifications {
   private static final int MAX_BYTES = 12 * 1024;
 
   private final Containers containers;
-  private final ObjectVersions versions;
   private final Set<String> receivers;
 
   /// @param receivers names of the receivers that operators have configured
-  public Notifications(Containers containers, ObjectVersions versions, Set<String> receivers) {
+  public Notifications(Containers containers, Set<String> receivers) {
     this.containers = containers;
-    this.versions = versions;
     this.receivers = Set.copyOf(receivers);
   }
 
@@ -61,13 +55,8 @@ public final class Notifications {
   public Response put(Caller caller, ObjectPath bucket, byte[] document)
       throws InterruptedException {
     String stored = checked(document, receivers).stored();
-    ContainerInfo info = containers.fresh(caller, bucket);
-    if (!stored.isEmpty() && !versions.canBeKept(caller, bucket, info.policy())) {
-      throw new S3Exception(
-          ErrorCode.NOT_IMPLEMENTED,
-          "Event notifications need disk format 2, which the cluster gets by 'martlet finalize'; or too few"
-              + " storage servers answer now.");
-    }
+    // This fails if the bucket is missing.
+    containers.fresh(caller, bucket);
     containers.update(caller, bucket, Headers.of(ListingAttributes.EVENT_RULES, stored));
     return Response.empty(200, new Headers());
   }

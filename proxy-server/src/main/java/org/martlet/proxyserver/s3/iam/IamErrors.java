@@ -42,7 +42,6 @@ final class IamErrors {
     int status =
         switch (failure.kind()) {
           case FULL -> 507;
-          case OLD_FORMAT -> 501;
           default -> 503;
         };
     return new ApiException(status, failure.text(), new Headers(), failure);

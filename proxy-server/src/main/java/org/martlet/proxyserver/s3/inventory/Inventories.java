@@ -27,7 +27,6 @@ import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.container.Failure;
 import org.martlet.storageservice.container.ListingPart;
 import org.martlet.storageservice.object.ObjectAccess;
-import org.martlet.storageservice.object.ObjectVersions;
 import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.rights.ReportCaller;
 import org.martlet.storageservice.seal.Encryption;
@@ -45,17 +44,11 @@ public final class Inventories {
 
   private final Containers containers;
   private final ObjectAccess access;
-  private final ObjectVersions versions;
   private final EncryptionOffer encryption;
 
-  public Inventories(
-      Containers containers,
-      ObjectAccess access,
-      ObjectVersions versions,
-      EncryptionOffer encryption) {
+  public Inventories(Containers containers, ObjectAccess access, EncryptionOffer encryption) {
     this.containers = containers;
     this.access = access;
-    this.versions = versions;
     this.encryption = encryption;
   }
 
@@ -108,7 +101,6 @@ public final class Inventories {
         Effect.ofInventory(bucket, inventory.fields().stream().map(Field::text).toList()), info);
     mustHaveRoom(info, inventory);
     mustBeReported(caller, bucket, info, inventory);
-    versions.mustBeKept(caller, bucket, info.policy());
     mustHaveKey(bucket, inventory);
     containers.update(caller, bucket, Headers.of(InventoryAttributes.of(id), inventory.stored()));
     return Response.empty(200);

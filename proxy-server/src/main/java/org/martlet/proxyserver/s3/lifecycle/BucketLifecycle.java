@@ -83,9 +83,8 @@ public final class BucketLifecycle {
     return Response.empty(200, Headers.of(LEAST, least(rules)));
   }
 
-  /// Servers of earlier releases cannot read such a rule, even if it is disabled.
+  /// Returns if the bucket can use each storage class of the rule, even of a disabled one.
   private void mustBePossible(ObjectPath bucket, Rule rule) {
-    classes.mustBeFinalized();
     for (Transition transition : rule.transitions().all()) {
       String name = transition.storageClass();
       if (classes.admit(bucket, name).isEmpty()) {

@@ -19,7 +19,6 @@ import org.martlet.storageservice.container.Caller;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
-import org.martlet.storageservice.object.ObjectVersions;
 
 /// PutObjectLockConfiguration and GetObjectLockConfiguration. Once a bucket has object lock, it
 /// keeps it. The caller of this class checks the right to change the bucket.
@@ -36,20 +35,15 @@ public final class LockSetting {
           parent("Rule", parent("DefaultRetention", leaf("Mode"), leaf("Days"), leaf("Years"))));
 
   private final Containers containers;
-  private final ObjectVersions versions;
 
-  public LockSetting(Containers containers, ObjectVersions versions) {
+  public LockSetting(Containers containers) {
     this.containers = containers;
-    this.versions = versions;
   }
 
   /// Lets a new bucket begin with object lock, and so with versions.
   ///
-  /// @param policy the index of its storage policy
   /// @param attributes of the bucket
-  public void begin(Caller caller, ObjectPath bucket, int policy, Headers attributes)
-      throws InterruptedException {
-    versions.mustBeKept(caller, bucket, policy);
+  public static void begin(Headers attributes) {
     ContainerVersioning.addTo(Versioning.ON, attributes);
     new ObjectLockConfiguration(Optional.empty()).addTo(attributes);
   }

@@ -19,7 +19,6 @@ import org.martlet.storageservice.container.ContainerInfo;
 import org.martlet.storageservice.container.Containers;
 import org.martlet.storageservice.object.ContainerVersioning;
 import org.martlet.storageservice.object.ObjectLockConfiguration;
-import org.martlet.storageservice.object.ObjectVersions;
 
 /// PutBucketVersioning. The caller of this class checks the right to change the bucket.
 ///
@@ -36,11 +35,9 @@ public final class VersioningSetting {
           leaf(MFA_DELETE.getLast()));
 
   private final Containers containers;
-  private final ObjectVersions versions;
 
-  public VersioningSetting(Containers containers, ObjectVersions versions) {
+  public VersioningSetting(Containers containers) {
     this.containers = containers;
-    this.versions = versions;
   }
 
   /// @param document what the client sent
@@ -62,9 +59,6 @@ public final class VersioningSetting {
       throw new S3Exception(
           ErrorCode.INVALID_BUCKET_STATE,
           "Replication from or to this bucket needs versioning. Delete the replication configuration at its source first.");
-    }
-    if (ContainerVersioning.of(before) == Versioning.NEVER) {
-      versions.mustBeKept(caller, bucket, before.policy());
     }
     Headers attributes = new Headers();
     ContainerVersioning.addTo(wanted, attributes);

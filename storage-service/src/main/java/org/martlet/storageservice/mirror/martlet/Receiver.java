@@ -114,7 +114,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
           CLIENT_TOO_SLOW,
           UNAVAILABLE ->
           new Receipt(Receipt.Kind.LATER, text);
-      case CONFLICT, GONE, FULL, OLD_FORMAT -> throw failure;
+      case CONFLICT, GONE, FULL -> throw failure;
     };
   }
 
