@@ -9,6 +9,7 @@ import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.EventNotes;
 import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
+import org.martlet.background.backend.Workers;
 import org.martlet.clusterclient.object.JudgedRemovals;
 import org.martlet.common.event.EventKind;
 import org.martlet.common.http.Headers;
@@ -73,9 +74,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
         after -> device.source().expiring(due, after, PAGE),
         objects -> {
           buckets.clear();
-          backends
-              .workers(config.concurrency())
-              .each(objects, object -> expire(device, object, due));
+          new Workers(config.concurrency()).each(objects, object -> expire(device, object, due));
         });
   }
 
@@ -87,7 +86,7 @@ public final class Expirer extends DeviceService<ExpiringSource> {
         return;
       }
       if (object.hides()) {
-        // Every primary does this: an earlier one may be of a release that does not.
+        // Every primary may do this, because a version is hidden only once.
         versions.hide(place, due, head -> mayBeCopiedAgain(object, head), progress());
         return;
       }

@@ -27,6 +27,7 @@ import org.martlet.clusterclient.backend.BackendConfig;
 import org.martlet.clusterclient.backend.ClusterRings;
 import org.martlet.clusterclient.backend.ErrorLimiter;
 import org.martlet.clusterclient.backend.ReadOrder;
+import org.martlet.clusterclient.backend.ReadProofs;
 import org.martlet.clusterclient.backend.StorageCluster;
 import org.martlet.clusterclient.backend.WaitClock;
 import org.martlet.clusterclient.backend.WithoutMajority;
@@ -58,7 +59,7 @@ import org.martlet.common.runtime.Timing;
 /// Devices in memory that follow the object server's rules, and the container row that their
 /// changes lead to. Services ask them from several threads at once.
 ///
-/// Like servers of earlier releases, they ignore intents. They know no votes and no read repair:
+/// They ignore intents. They know no votes and no read repair:
 /// `ServiceCase` in `launcher` has real devices for that.
 public final class FakeCluster implements Transport {
   static final int DEVICES = 5;
@@ -177,7 +178,8 @@ public final class FakeCluster implements Transport {
     RingDevice device =
         ring.devices().stream().filter(one -> one.ip().equals(to.host())).findFirst().orElseThrow();
     try {
-      return CompletableFuture.completedFuture(transport.send(device, request));
+      return CompletableFuture.completedFuture(
+          ReadProofs.added(request, transport.send(device, request)));
     } catch (ReplicaFault e) {
       return CompletableFuture.failedFuture(new HttpFault(HttpFault.Kind.CONNECT, e.getMessage()));
     }
@@ -345,11 +347,8 @@ public final class FakeCluster implements Transport {
     return Response.empty(change.deleted ? (wasLive ? 204 : 404) : 201, stored(here.newest()));
   }
 
-  /// Some changes hide it from older servers.
   private static String clock(Headers change) {
-    return change.getOr(
-        BackendHeaders.ENCRYPTED_CLOCK,
-        change.getOr(BackendHeaders.CLOCK, change.getOr("X-Timestamp", "")));
+    return change.getOr("X-Timestamp", "");
   }
 
   private static Response post(FakeObject object, Headers headers) {

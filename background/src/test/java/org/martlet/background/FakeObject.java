@@ -62,15 +62,6 @@ public final class FakeObject {
   }
 
   Response answer(boolean withBody, Headers request) {
-    if (headers.containsKey(Attributes.CRYPTO)
-        && !request.contains(BackendHeaders.KNOWS_ENCRYPTION)) {
-      return Response.empty(501);
-    }
-    if (withBody
-        && headers.containsKey(Attributes.CODED)
-        && !request.contains(BackendHeaders.KNOWS_FRAGMENTS)) {
-      return Response.empty(501);
-    }
     Headers told = new Headers();
     headers.forEach(told::set);
     told.set("Content-Type", type)

@@ -147,11 +147,6 @@ public final class Backends {
     return batches.isPresent();
   }
 
-  /// Workers for so many objects at once, or for fewer while a server takes no batches.
-  public Workers workers(int wanted) {
-    return new Workers(batches.map(all -> all.client.callers(wanted)).orElse(wanted));
-  }
-
   Timing timing() {
     return timing;
   }
@@ -243,11 +238,7 @@ public final class Backends {
   }
 
   private static Headers selection(Place object) {
-    Headers headers =
-        ofPolicy(object.policy())
-            .set(BackendHeaders.OPEN_EXPIRED, "true")
-            .set(BackendHeaders.KNOWS_ENCRYPTION, "true")
-            .set(BackendHeaders.KNOWS_FRAGMENTS, "true");
+    Headers headers = ofPolicy(object.policy()).set(BackendHeaders.OPEN_EXPIRED, "true");
     object
         .version()
         .ifPresent(version -> headers.set(BackendHeaders.OBJECT_VERSION, version.toString()));
@@ -305,9 +296,6 @@ public final class Backends {
             + PercentCoding.encodePath(place.path().toString());
     String target = query.isEmpty() ? path : path + "?" + query;
     Headers all = headers.copy().set(BackendHeaders.ALLOW_RESERVED_NAMES, "true");
-    if (place.path().object() == null) {
-      all.set(BackendHeaders.KNOWS_COPIES, "true");
-    }
     return usable(device, transport.send(device, new Request(method, target, all, Body.empty())));
   }
 

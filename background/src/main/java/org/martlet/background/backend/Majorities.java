@@ -228,12 +228,7 @@ public final class Majorities {
   public boolean delete(Place container, Timestamp at) throws ReplicaFault {
     Headers fields =
         Headers.of(
-            BackendHeaders.TIMESTAMP,
-            at.internal(),
-            BackendHeaders.ALLOW_RESERVED_NAMES,
-            "true",
-            BackendHeaders.KNOWS_COPIES,
-            "true");
+            BackendHeaders.TIMESTAMP, at.internal(), BackendHeaders.ALLOW_RESERVED_NAMES, "true");
     BackendRequest request = BackendRequest.of("DELETE", container.path(), fields, ids.next());
     PrimaryRounds rounds = new PrimaryRounds(cluster, placement(container));
     List<BackendAnswer> answers =

@@ -86,7 +86,7 @@ final class DueVersions {
     if (container.owes(listed.name(), head)) {
       return Outcome.LEFT;
     }
-    // Servers of earlier releases know only the condition that it is an older version.
+    // Devices check the judged state before the commit, and during it that the version is older.
     DeviceChange deletion =
         new DeleteVersion(version, !isMarker, false, false)
             .at(Days.removal(head.data(), container.today()))

@@ -69,7 +69,7 @@ public final class HttpAgedSource implements AgedSource {
   /// Whether another replica of a container also says that an old version, or a delete marker, is
   /// among those that are wanted.
   ///
-  /// @throws ReplicaFault also if it cannot tell yet, or is of a release that never does
+  /// @throws ReplicaFault also if it cannot tell yet
   static boolean isDue(
       Backends backends, RingDevice device, ObjectPath container, Wanted wanted, Aged listed)
       throws ReplicaFault {

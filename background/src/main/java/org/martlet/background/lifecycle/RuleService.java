@@ -15,6 +15,7 @@ import org.martlet.background.LocalDevice;
 import org.martlet.background.backend.Backends;
 import org.martlet.background.backend.Majorities;
 import org.martlet.background.backend.Place;
+import org.martlet.background.backend.Workers;
 import org.martlet.common.lifecycle.Days;
 import org.martlet.common.lifecycle.Rule;
 import org.martlet.common.lifecycle.Rules;
@@ -227,7 +228,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
     boolean eachListed(AgedSource.Wanted wanted, Step<Aged> step) throws ReplicaFault {
       Optional<String> from = Optional.empty();
       do {
-        int size = Math.max(LEAST_PAGE, backends.workers(concurrency).concurrency() * round.shares);
+        int size = Math.max(LEAST_PAGE, concurrency * round.shares);
         List<Aged> listed = new ArrayList<>();
         do {
           Page<Aged> page =
@@ -251,7 +252,7 @@ abstract class RuleService extends DeviceService<AgedSource> {
       progress().endIfPaused();
       List<T> mine = all.stream().filter(one -> round.isMine(name.apply(one))).toList();
       leftToOthers |= mine.size() < all.size();
-      backends.workers(concurrency).each(mine, one -> run(step, one, name.apply(one)));
+      new Workers(concurrency).each(mine, one -> run(step, one, name.apply(one)));
     }
 
     private <T> void run(Step<T> step, T listed, String name) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.martlet.clusterclient.backend.BackendNode;
 import org.martlet.clusterclient.scan.Devices;
-import org.martlet.common.http.Response;
 import org.martlet.common.http.Timeouts;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
@@ -18,8 +17,6 @@ import org.martlet.common.ring.RingHolder;
 ///
 /// @param states by [BackendNode#key], of those that answer
 record LostListings(RingHolder ring, Map<String, RebuildState> states) {
-  /// Servers of earlier releases know no losses.
-  private static final RebuildState OLDER = new RebuildState("", false, 0);
 
   private static final RebuildState SILENT = new RebuildState("", true, 0);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -35,13 +32,8 @@ record LostListings(RingHolder ring, Map<String, RebuildState> states) {
   }
 
   private static RebuildState state(DeviceCalls calls) throws ReplicaFault {
-    Response response = calls.get(RebuildState.PATH);
-    if (response.status() == 404) {
-      response.body().close();
-      return OLDER;
-    }
-    return calls.decoded(
-        calls.successful(response), Devices.MAX_ANSWER, answer -> answer.json(RebuildState.class));
+    return calls.get(
+        RebuildState.PATH, Devices.MAX_ANSWER, answer -> answer.json(RebuildState.class));
   }
 
   RebuildState of(RingDevice device) {

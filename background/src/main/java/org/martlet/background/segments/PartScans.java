@@ -18,7 +18,7 @@ public interface PartScans {
   /// Whether its oldest upload has no ledger that could free the parts.
   boolean hasOlderData(ObjectPath parts) throws ReplicaFault;
 
-  /// Whether a device says that a request uses the parts. Servers of older releases say nothing.
+  /// Whether a device says that a request uses the parts.
   boolean isHeld(String upload) throws ReplicaFault;
 
   /// Asks the cluster.

@@ -50,7 +50,6 @@ record Placement(
         device -> {
           Headers headers = new Headers();
           headers.set(BackendHeaders.POLICY_INDEX, policy.index());
-          headers.set(BackendHeaders.KNOWS_ENCRYPTION, "true");
           return Request.withoutBody("HEAD", "/" + device + rest, headers);
         });
   }

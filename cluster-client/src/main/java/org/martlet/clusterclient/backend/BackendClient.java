@@ -20,7 +20,6 @@ import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.BackendSignature;
-import org.martlet.common.protocol.CommandCodec;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.runtime.Failures;
 
@@ -265,11 +264,6 @@ public final class BackendClient {
     String target = request.target(node);
     Headers headers = request.headers().copy();
     headers.set(BackendHeaders.TRANSACTION, request.transactionId());
-    if (!reads(request.method())) {
-      CommandCodec.hideFromOldServers(headers);
-    } else if (request.path().object() == null) {
-      headers.set(BackendHeaders.KNOWS_COPIES, "true");
-    }
     headers.set(BackendHeaders.REPLICA_INDEX, slot);
     return new Request(request.method(), target, headers, request.body().get());
   }

@@ -67,7 +67,7 @@ public record EitherOfTwo(BackendClient client) {
     BackendAnswer answer =
         new BackendAnswer(
             response.status(), response.headers(), response.body(), Optional.of(node));
-    if (answer.isSuccess() || answer.status() == 404) {
+    if ((answer.isSuccess() || answer.status() == 404) && !state(answer).isMalformed()) {
       return Optional.of(answer);
     }
     answer.discard();

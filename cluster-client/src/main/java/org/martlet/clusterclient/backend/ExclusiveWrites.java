@@ -325,14 +325,8 @@ public final class ExclusiveWrites {
     return electorate.isHeard(standings);
   }
 
-  /// Servers of earlier releases tell their standing only by a status and a header of claims.
   private static Standing standing(BackendAnswer answer) {
-    if (answer.status() == 410) {
-      return Standing.LEFT;
-    }
-    Standing told = Standing.of(answer.headers());
-    boolean isNew = told == Standing.VOTER && answer.headers().contains(BackendHeaders.NEWCOMER);
-    return isNew ? Standing.NEWCOMER : told;
+    return Standing.of(answer.headers());
   }
 
   private static Set<String> keys(List<BackendAnswer> answers, Predicate<BackendAnswer> which) {

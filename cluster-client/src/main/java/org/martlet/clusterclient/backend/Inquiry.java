@@ -82,20 +82,27 @@ final class Inquiry implements AutoCloseable {
     if (problem != null) {
       client.note(one.node, problem);
     }
-    Reply reply;
-    if (response == null
-        || (client.vote(one.node, request, response).status() >= 500
-            && !response.headers().contains(BackendHeaders.LOST))) {
+    Reply reply =
+        response == null ? new Failed(number) : reply(number, one.node, request, response, nanos);
+    if (reply instanceof Failed) {
       order.failed(one.node.device(), nanos);
-      reply = new Failed(number);
     } else {
       order.took(one.node.device(), nanos);
-      ShownState state = ShownState.of(response.status(), response.headers());
-      reply = new Shown(number, one.node, Standing.of(response.headers()), state, nanos);
     }
     if (!keep(one, reply, response) && response != null) {
       UnwantedBody.discard(response.body());
     }
+  }
+
+  private Reply reply(
+      int number, BackendNode node, BackendRequest request, Response response, long nanos) {
+    boolean hasFailed =
+        client.vote(node, request, response).status() >= 500
+            && !response.headers().contains(BackendHeaders.LOST);
+    ShownState state = ShownState.of(response.status(), response.headers());
+    return hasFailed || state.isMalformed()
+        ? new Failed(number)
+        : new Shown(number, node, Standing.of(response.headers()), state, nanos);
   }
 
   private synchronized boolean keep(Sent one, Reply reply, @Nullable Response response) {

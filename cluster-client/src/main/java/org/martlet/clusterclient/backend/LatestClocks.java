@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.martlet.clusterclient.quorum.Electorate;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.Timestamp;
-import org.martlet.common.protocol.ObjectHead;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.ring.RingDevice;
 
@@ -42,7 +42,7 @@ public final class LatestClocks {
     return false;
   }
 
-  /// @param head a HEAD of the object
+  /// @param head a HEAD of the object with [BackendHeaders#LATEST_CLOCK]
   /// @param isRequired whether to wait long for devices that are known to be away
   /// @return empty if no majority answers
   public Optional<Timestamp> ask(Placement placement, BackendRequest head, boolean isRequired)
@@ -72,7 +72,7 @@ public final class LatestClocks {
     }
     return answers.stream()
         .filter(LatestClocks::tells)
-        .map(answer -> latest(answer.head()))
+        .map(answer -> answer.head().stored())
         .reduce(Timestamp::max);
   }
 
@@ -84,13 +84,8 @@ public final class LatestClocks {
     return standings;
   }
 
-  /// Servers of earlier releases answer as to any HEAD.
-  private static Timestamp latest(ObjectHead head) {
-    return Timestamp.max(head.stored(), head.madeCurrent());
-  }
-
   private static boolean tells(BackendAnswer answer) {
-    return answer.isSuccess() || answer.status() == 404;
+    return answer.isSuccess() && answer.headers().contains(BackendHeaders.STORED_TIMESTAMP);
   }
 
   private static Map<String, Standing> standings(List<BackendAnswer> answers) {

@@ -22,7 +22,7 @@ import org.martlet.common.protocol.RemovalIntent;
 /// - Source: `docs/adr/0070-services-remove-what-they-judged.md`.
 /// - Threads: any; blocks.
 public record PrimaryRounds(StorageCluster cluster, Placement placement) {
-  /// Carries intents. A server of an earlier release answers it, and changes nothing.
+  /// The command that carries intents. It asks for no promise.
   private static final DeviceCommand LOOK = new DeviceCommand.Claim(Optional.empty(), false, false);
 
   /// The request that stores an intent.

@@ -8,7 +8,6 @@ import org.martlet.common.http.Body;
 import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.RecordName;
-import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.MergeResult;
 import org.martlet.common.replication.NameList;
 import org.martlet.common.replication.RecordEntry;
@@ -55,8 +54,7 @@ record ReplicaRecords(BackendClient client, int policy, String transactionId) {
             response ->
                 bodyOf(to, response)
                     .thenCompose(body -> Bodies.readAll(body, MergeResult.MAX_BYTES))
-                    .thenApply(
-                        bytes -> MergeResult.decode(bytes, Reserves.isFull(response.headers()))))
+                    .thenApply(MergeResult::decode))
         .thenApply(List::getFirst);
   }
 

@@ -11,8 +11,7 @@ import org.martlet.common.protocol.UpdateBatch;
 import org.martlet.common.protocol.UpdateBatch.RowUpdate;
 import org.martlet.common.replication.RowNames;
 
-/// The requests that bring the rows of one change to a container device. Servers of earlier
-/// releases understand all of them.
+/// The requests that bring the rows of one change to a container device.
 ///
 /// - Errors: a future fails if a device does not answer, or is not understood.
 /// - Threads: any; nothing here blocks.

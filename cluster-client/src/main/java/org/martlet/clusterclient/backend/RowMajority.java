@@ -44,9 +44,8 @@ public final class RowMajority implements Confirmation {
     return sent.sum();
   }
 
-  /// If no response has a row, there is nothing to see to: listings do not show the change, or the
-  /// servers are of an earlier release. A refusal has the row of the later write, which stands for
-  /// this one.
+  /// If no response has a row, there is nothing to see to: listings do not show the change. A
+  /// refusal has the row of the later write, which stands for this one.
   @Override
   public Result confirm(BackendRequest change, Collection<Headers> responses)
       throws InterruptedException {

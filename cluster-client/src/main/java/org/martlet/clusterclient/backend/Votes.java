@@ -37,8 +37,8 @@ final class Votes {
         voter, counted, newer(stored, promise), data, standing, Past.NEVER_HELD, promise != null);
   }
 
-  /// What a refusal tells of the change. Servers of earlier releases tell nothing, and are taken
-  /// never to have had it.
+  /// What a refusal tells of the change. A device that refuses an upload before its body says
+  /// nothing about that, and counts as never having had it.
   ///
   /// @param age the time since the change was sent to the first device
   static Past past(Headers refusal, Duration age) {

@@ -201,39 +201,22 @@ final class ContainerDeletion {
       return OptionalInt.empty();
     }
     if (deletion.isPresent()) {
-      return carryOut(path, ballot, ListingHead.of(seen), deletion.get());
+      return carryOut(path, ListingHead.of(seen), deletion.get());
     }
     return store(path, ballot, ballot.open()) ? OptionalInt.of(409) : OptionalInt.empty();
   }
 
   /// No lease lacks the mark, and none with it is kept, so this need not wait.
-  private OptionalInt carryOut(
-      ObjectPath path, ClosingBallot ballot, ListingHead last, Timestamp deletion)
+  private OptionalInt carryOut(ObjectPath path, ListingHead last, Timestamp deletion)
       throws InterruptedException {
     Headers headers = Headers.of(BackendHeaders.TIMESTAMP, deletion.internal());
     headers.set(BackendHeaders.TELLS_ACCOUNT, "true");
     int status = replicas.change(new Ask("DELETE", path, "", headers, "-")).status();
-    if (status == 409) {
-      putBack(path, ballot, last, deletion);
-      return OptionalInt.of(409);
-    }
     if (status != 204) {
       return OptionalInt.empty();
     }
     int told = account.send(path, last.put(), deletion, last.policy().orElse(0));
     return OptionalInt.of(isDone(told) ? 204 : 503);
-  }
-
-  /// Servers of an earlier release refuse even a decided deletion if they have rows. Replicas that
-  /// have accepted it would spread it, and with it the loss of all settings.
-  private void putBack(ObjectPath path, ClosingBallot ballot, ListingHead last, Timestamp deletion)
-      throws InterruptedException {
-    Timestamp after = Timestamp.max(deletion, ballot.clock()).nextTick();
-    ClosingBallot next = new ClosingBallot(after, ballot.id());
-    Headers headers = last.creation(after);
-    next.verdict(Optional.empty()).forEach(headers::set);
-    next.open().forEach(headers::set);
-    replicas.change(new Ask("PUT", path, "", headers, "-"));
   }
 
   /// An account that is gone lists nothing.

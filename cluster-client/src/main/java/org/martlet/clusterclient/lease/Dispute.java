@@ -25,7 +25,8 @@ record Dispute(List<String> names) {
   ///
   /// @param name as the replica spells it
   /// @param value empty if it was removed, or never set
-  /// @param isExact false if the server names no clocks: that of its last change stands in
+  /// @param isExact false if the replica was not asked for this clock: that of its last change
+  ///     stands in
   private record Entry(String name, String value, Timestamp clock, boolean isExact) {}
 
   private static final Comparator<Entry> ORDER =

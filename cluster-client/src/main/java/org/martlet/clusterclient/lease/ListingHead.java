@@ -70,7 +70,7 @@ public record ListingHead(int status, Headers headers) {
         || !headers.getOr("X-Container-Bytes-Used", "0").equals("0");
   }
 
-  /// Grows with each change of a row; 0 from a server that does not tell.
+  /// Grows with each change of a row; 0 if the replica has no listing.
   public BigInteger weight() {
     String text = headers.getOr(BackendHeaders.ROWS_WEIGHT, "");
     return WEIGHT.matcher(text).matches() ? new BigInteger(text) : BigInteger.ZERO;

@@ -109,9 +109,6 @@ public final class MajorityPages implements ListingPages {
           if (isFinal) {
             return poll.take(first.get());
           }
-          if (poll.hasOldServer()) {
-            return unconfirmed(poll);
-          }
           if (first.isEmpty() || !poll.isHeard()) {
             return withoutMajority(poll);
           }

@@ -106,14 +106,8 @@ final class Poll implements AutoCloseable {
     return pages.stream().findFirst();
   }
 
-  /// Whether a server of an earlier release has answered, which tells no digests.
-  boolean hasOldServer() {
-    return replies.stream().anyMatch(Reply::isWithoutProof);
-  }
-
   private boolean isOpen() {
-    return !pages.isEmpty()
-        && (pages.getFirst().isRefusal() || hasOldServer() || (isHeard() && !awaitsSubstitute()));
+    return !pages.isEmpty() && (pages.getFirst().isRefusal() || (isHeard() && !awaitsSubstitute()));
   }
 
   /// Whether the majority needs a device that has failed, while another one may still answer.
@@ -197,7 +191,7 @@ final class Poll implements AutoCloseable {
     if (isConfirmed(first)) {
       return true;
     }
-    if (isHeard() && !hasOldServer()) {
+    if (isHeard()) {
       askAgain(first);
     }
     return isConfirmed(first);

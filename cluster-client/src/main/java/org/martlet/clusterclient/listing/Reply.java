@@ -16,14 +16,15 @@ import org.martlet.common.protocol.Standing;
 ///
 /// @param answer its body is the page, if the request was for one
 record Reply(BackendNode node, BackendAnswer answer, Standing standing, RowsProof proof) {
-  /// Empty if the device has failed, or cannot be understood.
+  /// Empty if the device has failed, cannot be understood, or shows a listing without its digest.
   static Optional<Reply> of(BackendNode node, BackendAnswer answer) {
     if (answer.status() >= 500) {
       return Optional.empty();
     }
     try {
       Headers headers = answer.headers();
-      return Optional.of(new Reply(node, answer, Standing.of(headers), RowsProof.of(headers)));
+      return Optional.of(new Reply(node, answer, Standing.of(headers), RowsProof.of(headers)))
+          .filter(reply -> !reply.exists() || reply.proof.listing().isPresent());
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
@@ -42,11 +43,6 @@ record Reply(BackendNode node, BackendAnswer answer, Standing standing, RowsProo
   /// Whether the device has refused the request itself, as any other one would.
   boolean isRefusal() {
     return !exists() && answer.status() != 404;
-  }
-
-  /// Whether a server of an earlier release has answered.
-  boolean isWithoutProof() {
-    return exists() && proof.listing().isEmpty();
   }
 
   /// A device that has left holds nothing that others lack, and needs nothing.

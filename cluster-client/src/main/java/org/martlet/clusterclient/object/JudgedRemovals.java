@@ -126,7 +126,7 @@ public final class JudgedRemovals {
         case MISSING -> Result.REMOVED;
         case LOCKED -> Result.LOCKED;
         case RIVAL -> Result.CHANGED;
-        case UNAVAILABLE, FULL, OLD_SERVERS -> Result.POSTPONED;
+        case UNAVAILABLE, FULL -> Result.POSTPONED;
       };
     } finally {
       turn.unlock();

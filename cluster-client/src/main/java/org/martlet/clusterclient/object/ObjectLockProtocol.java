@@ -169,7 +169,9 @@ public final class ObjectLockProtocol {
   /// @throws Refusal `MISSING` if no device has the version; `UNAVAILABLE` if one may have it
   private static VersionStanding standing(Claim claim) throws Refusal {
     VersionStanding standing =
-        VersionStanding.latest(claim.told()).orElseThrow(() -> new Refusal(Reason.OLD_SERVERS));
+        VersionStanding.latest(claim.told())
+            .orElseThrow(
+                () -> Refusal.unavailable("a promise lacks the state of the version's lock"));
     if (standing.state() == State.ABSENT) {
       throw claim.isOfAll()
           ? new Refusal(Reason.MISSING)

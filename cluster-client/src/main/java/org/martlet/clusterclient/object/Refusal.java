@@ -17,10 +17,7 @@ public final class Refusal extends Exception {
     /// Too few primaries agreed. The change may still appear, and may be sent again.
     UNAVAILABLE,
     /// Too many primaries have no room for it. The change may still appear.
-    FULL,
-
-    /// A server is of a release without Object Lock.
-    OLD_SERVERS
+    FULL
   }
 
   public Refusal(Reason reason) {

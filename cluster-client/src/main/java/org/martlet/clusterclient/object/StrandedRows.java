@@ -89,12 +89,12 @@ public final class StrandedRows {
         pages.read(
             BackendRequest.of("GET", container, new Headers(), transactionId).withQuery(query),
             true);
-    if (!page.isSuccess() || !RowClocks.TYPE.equals(page.headers().get("Content-Type"))) {
+    if (!page.isSuccess()) {
       page.discard();
       if (page.status() >= 500) {
         throw Refusal.unavailable("no majority of the container tells whether it has the row");
       }
-      // The container is gone, or its server is too old to list the clocks of rows.
+      // The container is gone.
       return Optional.empty();
     }
     try {

@@ -26,10 +26,14 @@ public final class FakeListingServers implements ListingServers {
   /// The next answer to a method on a path; the last one is repeated for ever.
   public FakeListingServers answer(
       String method, String path, int status, String body, String... headers) {
-    Body content = Body.of(body.getBytes(StandardCharsets.UTF_8));
+    return answer(method, path, status, body.getBytes(StandardCharsets.UTF_8), headers);
+  }
+
+  public FakeListingServers answer(
+      String method, String path, int status, byte[] body, String... headers) {
     answers
         .computeIfAbsent(method + " " + path, key -> new ArrayDeque<>())
-        .add(new Response(status, Headers.of(headers), content));
+        .add(new Response(status, Headers.of(headers), Body.of(body)));
     return this;
   }
 

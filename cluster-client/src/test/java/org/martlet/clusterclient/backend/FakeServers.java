@@ -197,7 +197,7 @@ public final class FakeServers implements HttpClient {
     void run() {
       try {
         if (trick instanceof Trick.Answer answer) {
-          respond(Response.empty(answer.status(), answer.headers()));
+          respond(ReadProofs.added(request, Response.empty(answer.status(), answer.headers())));
         } else if (trick instanceof Trick.Fail failure) {
           fail(new HttpFault(failure.kind(), "a trick"));
         } else if (trick instanceof Trick.Hang) {
@@ -219,7 +219,7 @@ public final class FakeServers implements HttpClient {
         idleUntil(delay.until());
       }
       if (!request.method().equals("PUT")) {
-        respond(device.answer(request, trick));
+        respond(ReadProofs.added(request, device.answer(request, trick)));
         return;
       }
       if (asks) {

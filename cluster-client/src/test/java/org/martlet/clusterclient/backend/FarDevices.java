@@ -63,7 +63,9 @@ public final class FarDevices {
     int device = to.port() - 6200;
     (request.method().equals("GET") ? gets : heads)[device]++;
     CompletableFuture<Response> response = new CompletableFuture<>();
-    time.after(Duration.ofMillis(millis[device]), () -> response.complete(Response.empty(404)));
+    time.after(
+        Duration.ofMillis(millis[device]),
+        () -> response.complete(ReadProofs.added(request, Response.empty(404))));
     return response;
   }
 

@@ -93,11 +93,11 @@ class FullDevicesTest {
   }
 
   private static Response refusal(Request request, boolean isFull) {
-    Headers headers = isFull ? Reserves.markFull(new Headers()) : new Headers();
-    MergeResult later = new MergeResult(MergeResult.Outcome.TRY_LATER, null);
+    MergeResult result =
+        new MergeResult(isFull ? MergeResult.Outcome.FULL : MergeResult.Outcome.TRY_LATER, null);
     return request.rawPath().contains("/replication/")
-        ? new Response(200, headers, Body.of(MergeResult.encode(List.of(later))))
-        : Response.empty(507, headers);
+        ? new Response(200, new Headers(), Body.of(MergeResult.encode(List.of(result))))
+        : Response.empty(507, isFull ? Reserves.markFull(new Headers()) : new Headers());
   }
 
   private void keep(int device, long ticks, String content) {

@@ -158,7 +158,7 @@ public final class LockDevices implements HttpClient {
   /// As the object server does; see its `ClaimHandler` and `LockHandler`.
   private static Response answer(Device device, Request request) {
     Headers headers = request.headers();
-    Timestamp at = Timestamp.parse(headers.getOr(BackendHeaders.CLOCK, "0"));
+    Timestamp at = Timestamp.parse(headers.getOr(BackendHeaders.TIMESTAMP, "0"));
     if (headers.contains(BackendHeaders.CLAIM)) {
       return claim(device, at);
     }

@@ -210,7 +210,7 @@ final class RegisterDevice {
       versions.add(new Merged(name, wanted.clocks()));
     }
     return switch (change.command()) {
-      case Claim claim -> promise(old, standing);
+      case Claim claim -> promise(old);
       case Put put -> stored(201, state(name).newest());
       case Post post -> stored(202, state(name).newest());
       default -> stored(old.content().isEmpty() ? 404 : 204, state(name).newest());
@@ -240,13 +240,10 @@ final class RegisterDevice {
     return refusal;
   }
 
-  private static Response promise(RegisterState state, Standing standing) {
+  private static Response promise(RegisterState state) {
     Headers told = state.head().set(BackendHeaders.DATA_TIMESTAMP, state.at().internal());
     told.set(BackendHeaders.PROMISED, state.promised().internal());
     state.content().ifPresent(etag -> told.set("ETag", etag));
-    if (standing == Standing.NEWCOMER) {
-      told.set(BackendHeaders.NEWCOMER, "true");
-    }
     return Response.empty(202, told);
   }
 

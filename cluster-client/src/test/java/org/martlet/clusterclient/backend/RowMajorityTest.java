@@ -166,11 +166,11 @@ class RowMajorityTest {
   }
 
   @Test
-  void serversOfTheLastReleaseAreTakenAtTheirWord() throws Exception {
+  void aChangeThatListingsDoNotShowNeedsNoRow() throws Exception {
     assertThat(confirms(new Headers(), new Headers())).isTrue();
     assertThat(requests).isEmpty();
 
-    assertThat(confirms(new Headers(), told(1, 0))).as("one new server is enough").isTrue();
+    assertThat(confirms(new Headers(), told(1, 0))).as("one row is enough").isTrue();
     assertThat(stored).containsOnlyKeys("d1", "d2");
   }
 

@@ -73,21 +73,6 @@ class StorageClusterTest {
     return fake.cluster.read(placement, read, false, null).status();
   }
 
-  /// They would delete the object itself.
-  @Test
-  void serversThatKnowNoVersionsFindAChangeOfOneOutdated() throws Exception {
-    all(204);
-    Headers headers =
-        Headers.of("X-Timestamp", "1000000000.00000", "X-Backend-Object-Version", "null");
-    fake.cluster.change(change("DELETE").withHeaders(headers));
-    assertThat(primaries().getFirst().requests().getLast().headers())
-        .satisfies(
-            sent -> {
-              assertThat(sent.get("X-Timestamp")).isLessThan("0000000002");
-              assertThat(sent.get("X-Backend-Clock")).isEqualTo("1000000000.00000");
-            });
-  }
-
   @Test
   void aDeviceThatFailedOftenStillGetsChangesButNoReads() throws Exception {
     all(201);

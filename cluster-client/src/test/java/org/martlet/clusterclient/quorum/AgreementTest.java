@@ -196,18 +196,23 @@ class AgreementTest {
   }
 
   @Test
-  void serversThatSendNoDigestAreComparedByTheirClocks() {
+  void responsesWithoutADigestAgreeWithNothing() {
     Headers clocks =
         Headers.of(BackendHeaders.STORED_TIMESTAMP, "5.0", BackendHeaders.DATA_TIMESTAMP, "5.0");
-    Headers posted = clocks.copy().set(BackendHeaders.STORED_TIMESTAMP, "6.0");
     steps();
-    agreement.answered(0, Standing.VOTER, ShownState.of(200, clocks.copy().set("ETag", "e")));
-    agreement.answered(
-        1, Standing.VOTER, ShownState.of(204, posted.set(BackendHeaders.STATE, "y")));
+    agreement.answered(0, Standing.VOTER, ShownState.of(200, clocks));
+    agreement.answered(1, Standing.VOTER, ShownState.of(200, clocks));
     assertThat(steps()).containsExactly(full("c"), new Await(1));
-    agreement.answered(
-        2, Standing.VOTER, ShownState.of(200, posted.copy().remove(BackendHeaders.STATE)));
-    assertThat(steps()).containsExactly(new Use(2));
+    agreement.answered(2, Standing.VOTER, ShownState.of(200, clocks));
+    assertThat(steps()).noneMatch(Use.class::isInstance);
+  }
+
+  @Test
+  void devicesAgreeInRefusingAnInvalidRequest() {
+    steps();
+    agreement.answered(0, Standing.VOTER, ShownState.of(400, new Headers()));
+    agreement.answered(1, Standing.VOTER, ShownState.of(400, new Headers()));
+    assertThat(steps()).containsExactly(new Use(0));
   }
 
   /// Up to the first step that is no request.

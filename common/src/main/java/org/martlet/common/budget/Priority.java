@@ -9,7 +9,7 @@ public enum Priority {
   /// A client waits for it. Background work makes room.
   CLIENT,
   /// It neither waits nor makes others wait: the cluster's own records, operators' questions, read
-  /// repair, and the background work of earlier releases, which limit themselves.
+  /// repair, and background requests that name no priority.
   UNPACED,
   /// Replication and reconstruction. Its sender repeats a request that is deferred.
   REPAIR,
@@ -21,7 +21,7 @@ public enum Priority {
   private static final String OF_REPAIR = "repair";
   private static final String OF_SERVICE = "service";
 
-  /// The priority of a request to a storage server. A word of a later release counts as a service.
+  /// The priority of a request to a storage server. An unknown word counts as a service.
   public static Priority of(Request request) {
     String said = request.headers().get(BackendHeaders.PRIORITY);
     if (said != null) {

@@ -44,7 +44,7 @@ public final class HttpListingRows implements ListingRows {
     return new HttpListingRows(calls, "&client=true");
   }
 
-  /// For a device that keeps a listing until a full primary has room. Older servers refuse it.
+  /// For a device that keeps a listing until a full primary has room.
   public static HttpListingRows forStandIn(DeviceCalls calls) {
     return new HttpListingRows(calls, "&stand_in=true");
   }

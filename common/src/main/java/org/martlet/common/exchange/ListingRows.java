@@ -25,18 +25,19 @@ public interface ListingRows {
   /// @param large whether the device offers to compare its rows by [#blocks]
   record Summary(ListingSummary digests, Timestamp deleted, boolean large, Past past) {}
 
-  /// How far a replica remembers. A server of an earlier release tells only zeros.
+  /// How far a replica remembers.
   ///
   /// @param created the earliest creation
   /// @param put the latest PUT or POST
   /// @param forgotten the latest clock of a container's rows that were reclaimed
   record Past(Timestamp created, Timestamp put, Timestamp forgotten) {
 
+    /// @throws IllegalArgumentException if a clock is missing or malformed
     static Past of(Headers headers) {
       return new Past(
-          Timestamp.parse(headers.getOr(BackendHeaders.STORED_TIMESTAMP, "0")),
-          Timestamp.parse(headers.getOr(BackendHeaders.PUT_TIMESTAMP, "0")),
-          Timestamp.parse(headers.getOr(BackendHeaders.FORGOTTEN, "0")));
+          Timestamp.parse(headers.getOr(BackendHeaders.STORED_TIMESTAMP, "missing")),
+          Timestamp.parse(headers.getOr(BackendHeaders.PUT_TIMESTAMP, "missing")),
+          Timestamp.parse(headers.getOr(BackendHeaders.FORGOTTEN, "missing")));
     }
 
     public void write(Headers headers) {

@@ -16,8 +16,7 @@ import org.martlet.common.replication.RowSpan;
 ///
 /// - Source: `docs/internals/protocol/listings.md`.
 ///
-/// @param listing of all rows, and of the listing's own state; a server of an earlier release
-///     tells none
+/// @param listing of all rows, and of the listing's own state; empty without the listing
 /// @param span the rows on which the page depends, if the request has asked for them
 /// @param ofSpan of the rows of the page's span or of the requested one, if that is cheap to tell
 public record RowsProof(Optional<Digest> listing, Optional<RowSpan> span, Optional<Digest> ofSpan) {

@@ -1,6 +1,5 @@
 package org.martlet.common.fragment;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +13,6 @@ import org.martlet.common.replication.HashRange;
 /// The fragments on one device. Every `policy` is a body policy.
 ///
 /// - Bound: a limit is at most [FragmentLists#MAX_ITEMS]; longer lists take several requests.
-/// - Errors: a server of a release without fragments has no digests or fragments. Other
-///   requests to it are faults.
 /// - Threads: any that may block.
 public interface DeviceFragments {
   /// The finest part power of digests. It may be finer than that of the ring.
@@ -37,19 +34,9 @@ public interface DeviceFragments {
   /// The same for several ranges.
   ///
   /// @param ranges in ascending order, without overlap; at most [FragmentLists#MAX_ITEMS]
-  default List<ListedFragment> listAll(
+  List<ListedFragment> listAll(
       int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit)
-      throws ReplicaFault {
-    List<ListedFragment> page = new ArrayList<>();
-    for (HashRange range : ranges) {
-      boolean isPassed =
-          after.filter(name -> name.body().hash().compareTo(range.last()) > 0).isPresent();
-      if (!isPassed && page.size() < limit) {
-        page.addAll(list(policy, range, after, limit - page.size()));
-      }
-    }
-    return page;
-  }
+      throws ReplicaFault;
 
   FragmentsHere look(int policy, BodyName body) throws ReplicaFault;
 
@@ -69,7 +56,7 @@ public interface DeviceFragments {
   void readPage(int policy, List<FragmentName> names, PageParser.Sink sink) throws ReplicaFault;
 
   /// The same as [#write] for a page of fragments, which share their syncs. After a fault, any of
-  /// them may be stored. Only a server of this release takes it.
+  /// them may be stored.
   ///
   /// @return for each whether it is stored
   List<Boolean> writePage(int policy, List<FragmentFrame.Whole> page) throws ReplicaFault;

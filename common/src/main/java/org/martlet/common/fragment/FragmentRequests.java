@@ -15,8 +15,7 @@ import org.martlet.common.protocol.CodedBody;
 /// Makes the requests about the fragments of one body policy on one device. The caller adds the
 /// transaction id, signs and sends them.
 ///
-/// - Errors: besides the statuses below, 503 if the device is busy, and 507 if it is unusable. A
-///   release without fragments answers 400.
+/// - Errors: besides the statuses below, 503 if the device is busy, and 507 if it is unusable.
 /// - Source: `docs/internals/protocol/fragments.md`.
 ///
 /// @param device its name, as in the ring
@@ -74,7 +73,7 @@ public record FragmentRequests(String device, int policy) {
     return ask("POST", "hold", "&name=" + body);
   }
 
-  /// 204 with [BackendHeaders#HELD]: whether a hold keeps the body. An older release answers 400.
+  /// 204 with [BackendHeaders#HELD]: whether a hold keeps the body.
   public Request isHeld(BodyName body) {
     return ask("GET", "hold", "&name=" + body);
   }

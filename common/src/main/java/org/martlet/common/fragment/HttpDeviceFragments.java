@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Chunk;
-import org.martlet.common.http.Headers;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ObjectPath;
@@ -90,14 +89,9 @@ public final class HttpDeviceFragments implements DeviceFragments {
   public List<ListedFragment> listAll(
       int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit)
       throws ReplicaFault {
-    if (ranges.size() > 1) {
-      String query = "&limit=" + limit + after.map(name -> "&after=" + name).orElse("");
-      Response response = send(to(policy).post("list", query, FragmentLists.RANGES.encode(ranges)));
-      if (!isUnknown(response)) {
-        return checked(items(response, FragmentLists.LISTED, limit), ranges, after);
-      }
-    }
-    return DeviceFragments.super.listAll(policy, ranges, after, limit);
+    String query = "&limit=" + limit + after.map(name -> "&after=" + name).orElse("");
+    Request request = to(policy).post("list", query, FragmentLists.RANGES.encode(ranges));
+    return checked(items(request, FragmentLists.LISTED, limit), ranges, after);
   }
 
   private List<ListedFragment> checked(
@@ -120,16 +114,14 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   @Override
   public FragmentsHere look(int policy, BodyName body) throws ReplicaFault {
-    Response response = send(to(policy).look(body));
-    return isOfEarlierRelease(response)
-        ? FragmentsHere.in(new Headers())
-        : calls.decoded(response, 0, answer -> FragmentsHere.in(answer.headers()));
+    return calls.decoded(
+        send(to(policy).look(body)), 0, answer -> FragmentsHere.in(answer.headers()));
   }
 
   @Override
   public Optional<Body> read(int policy, FragmentName name) throws ReplicaFault {
     Response response = send(to(policy).get(name));
-    if (endsWith(404, response) || isOfEarlierRelease(response)) {
+    if (endsWith(404, response)) {
       return Optional.empty();
     }
     return Optional.of(calls.successful(response).body());
@@ -153,35 +145,9 @@ public final class HttpDeviceFragments implements DeviceFragments {
       throws ReplicaFault {
     Response response = send(to(policy).post("read", "", FragmentLists.NAMES.encode(names)));
     try {
-      if (isUnknown(response)) {
-        for (FragmentName name : names) {
-          readAlone(policy, name, new PageParser(sink));
-        }
-      } else {
-        parse(calls.successful(response).body(), new PageParser(sink));
-      }
+      parse(calls.successful(response).body(), new PageParser(sink));
     } catch (IllegalArgumentException e) {
       throw calls.fault(ReplicaFault.Kind.PROTOCOL, "its page is invalid: " + e.getMessage());
-    }
-  }
-
-  /// For a server that knows no pages.
-  private void readAlone(int policy, FragmentName name, PageParser parser) throws ReplicaFault {
-    Optional<FragmentsHere.Described> described = look(policy, name.body()).described();
-    if (described.isEmpty()) {
-      return;
-    }
-    parser.accept(ByteBuffer.wrap(new FragmentFrame(name, described.get()).head()));
-    Optional<Body> bytes = read(policy, name);
-    try {
-      if (bytes.isPresent()) {
-        parse(bytes.get(), parser);
-      }
-    } catch (ReplicaFault brokeOff) {
-      // Damage breaks a fragment off. If the device has failed, the next request shows that.
-      if (brokeOff.kind() == ReplicaFault.Kind.STOPPED) {
-        throw brokeOff;
-      }
     }
   }
 
@@ -268,8 +234,7 @@ public final class HttpDeviceFragments implements DeviceFragments {
   }
 
   private <T> List<T> items(Request request, ItemList<T> form, int limit) throws ReplicaFault {
-    Response response = send(request);
-    return isOfEarlierRelease(response) ? List.of() : items(response, form, limit);
+    return items(send(request), form, limit);
   }
 
   private <T> List<T> items(Response response, ItemList<T> form, int limit) throws ReplicaFault {
@@ -279,15 +244,6 @@ public final class HttpDeviceFragments implements DeviceFragments {
 
   private Response send(Request request) throws ReplicaFault {
     return calls.send(request.body().length(), request);
-  }
-
-  private static boolean isOfEarlierRelease(Response response) {
-    return !response.headers().contains(BackendHeaders.FRAGMENTS) && endsWith(400, response);
-  }
-
-  /// A server refuses the requests of later releases as it refuses malformed ones.
-  private static boolean isUnknown(Response response) {
-    return endsWith(400, response);
   }
 
   /// Closes the response if it has this status.

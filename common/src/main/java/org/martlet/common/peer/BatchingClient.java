@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.martlet.common.http.BlockingHandlers;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
@@ -43,7 +42,7 @@ import org.martlet.common.runtime.Sleeper;
 /// see the responses that they would get alone, so their protocols stay as they are.
 ///
 /// A server has one batch at a time, and the next gathers meanwhile. The budget pays for what is
-/// really sent. A server of an earlier release gets the requests one by one.
+/// really sent. If a server refuses a batch, it gets those requests one by one.
 ///
 /// - Errors: as [HttpClient]. A request may reach its server twice. Timeouts begin when it is sent.
 /// - Threads: any; nothing here blocks. A server with waiting requests has a virtual thread.
@@ -64,9 +63,6 @@ public final class BatchingClient implements HttpClient {
 
   private static final Duration MAX_LINGER = Duration.ofSeconds(2);
   private static final int WORTHWHILE = 32;
-
-  /// How long it counts that a server takes batches, or does not.
-  private static final Duration KNOWN = Duration.ofMinutes(10);
 
   private final CallEnvironment wire;
   private final Duration longestWait;
@@ -90,14 +86,6 @@ public final class BatchingClient implements HttpClient {
   public CallEnvironment environment() {
     return new CallEnvironment(
         this, wire.signature(), wire.timeouts(), Budget.unlimited(), wire.priority());
-  }
-
-  /// How many callers should work at once: few while a server takes no batches, because their
-  /// requests would get old in its queue.
-  public int callers(int wanted) {
-    return servers.values().stream().anyMatch(server -> server.isKnownAs(false))
-        ? Math.min(wanted, SINGLES_AT_ONCE)
-        : wanted;
   }
 
   @Override
@@ -155,24 +143,14 @@ public final class BatchingClient implements HttpClient {
     }
   }
 
-  private record Knowledge(boolean takesBatches, long since) {}
-
   private final class Server {
     private final Endpoint to;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Semaphore singles = new Semaphore(SINGLES_AT_ONCE);
     private boolean isSending;
-    private volatile @Nullable Knowledge known;
 
     Server(Endpoint to) {
       this.to = to;
-    }
-
-    boolean isKnownAs(boolean takesBatches) {
-      Knowledge last = known;
-      return last != null
-          && last.takesBatches() == takesBatches
-          && nanos.getAsLong() - last.since() < KNOWN.toNanos();
     }
 
     synchronized void add(Waiting call) {
@@ -208,7 +186,6 @@ public final class BatchingClient implements HttpClient {
           take(calls);
           send(calls);
         } catch (HttpFault | ReplicaFault | InterruptedException | RuntimeException e) {
-          known = null;
           if (calls.isEmpty()) {
             take(calls);
           }
@@ -219,7 +196,7 @@ public final class BatchingClient implements HttpClient {
 
     private void gather() throws InterruptedException {
       int before = 0;
-      for (int i = 0; i < PAUSES && size() > before && !isKnownAs(false); i++) {
+      for (int i = 0; i < PAUSES && size() > before; i++) {
         before = size();
         sleeper.sleep(QUIET);
       }
@@ -229,7 +206,7 @@ public final class BatchingClient implements HttpClient {
     private void linger() throws InterruptedException {
       Duration left = MAX_LINGER;
       int before = 0;
-      while (size() > before && size() < WORTHWHILE && !isKnownAs(false)) {
+      while (size() > before && size() < WORTHWHILE) {
         Duration pause = Comparators.min(left, LINGER.multipliedBy(busyServers.get() - 1L));
         if (pause.isZero()) {
           return;
@@ -267,12 +244,8 @@ public final class BatchingClient implements HttpClient {
 
     /// @param calls keeps those that a fault concerns
     private void send(List<Waiting> calls) throws HttpFault, ReplicaFault, InterruptedException {
-      if (calls.size() > 1 && !isKnownAs(true) && !isKnownAs(false)) {
-        // An earlier release may close the connection over a body that it does not read.
-        exchange(List.of());
-      }
       List<Waiting> framed = calls.stream().filter(call -> call.body().isPresent()).toList();
-      if (framed.size() > 1 && isKnownAs(true)) {
+      if (framed.size() > 1) {
         Set<Waiting> settled = Collections.newSetFromMap(new IdentityHashMap<>());
         settled.addAll(exchange(framed));
         calls.removeIf(settled::contains);
@@ -305,9 +278,6 @@ public final class BatchingClient implements HttpClient {
       byte[] answers =
           BlockingHandlers.await(Bodies.readAll(response.body(), 2 * BatchHandler.MAX_BYTES));
       wire.budget().owe(body.length + (long) answers.length);
-      if (response.status() != 503) {
-        known = new Knowledge(response.status() == 200, nanos.getAsLong());
-      }
       return response.status() == 200 ? hand(calls, answers, response.headers()) : List.of();
     }
 

@@ -84,9 +84,6 @@ public final class BackendHeaders {
   /// `true`: the proxy adds `sealed_with`, the id of a key, to each row whose hash it opens.
   public static final String NAME_KEYS = "X-Backend-Name-Keys";
 
-  /// Whether a listing of versions is in reverse. Servers that cannot reverse it do not send this.
-  public static final String REVERSED = "X-Backend-Reversed";
-
   /// In answers about a container: `unsharded`. Swift's programs read it.
   public static final String SHARDING_STATE = "X-Backend-Sharding-State";
 
@@ -115,17 +112,8 @@ public final class BackendHeaders {
   /// the body.
   public static final String LENGTH_HINT = "X-Backend-Obj-Content-Length";
 
-  /// `true`: the reader takes no ciphertext for content. Others get 501 for an encrypted object.
-  public static final String KNOWS_ENCRYPTION = "X-Backend-Knows-Encryption";
-
   /// The stored ETag of a rewritten body, if `ETag` shows that of its content.
   public static final String FORM_ETAG = "X-Backend-Form-Etag";
-
-  /// `true`: the reader fetches a coded body from its fragments. Others get 501 for its GET.
-  public static final String KNOWS_FRAGMENTS = "X-Backend-Knows-Fragments";
-
-  /// In every refusal of a server that knows fragments.
-  public static final String FRAGMENTS = "X-Backend-Fragments";
 
   /// The fragments of a body that a device has, the one that its ring gives it, and their object.
   public static final String FRAGMENT_INDEXES = "X-Backend-Fragment-Indexes";
@@ -302,14 +290,6 @@ public final class BackendHeaders {
   /// On a change: the queues of mirrors that get an entry for it, separated by commas.
   public static final String MIRRORS = "X-Backend-Mirrors";
 
-  /// The real clock of a change that servers from before disk format 2 would misunderstand. Their
-  /// `X-Timestamp` is older than anything that they have, so they refuse the change.
-  public static final String CLOCK = "X-Backend-Clock";
-
-  /// The only clock of a change with encrypted attributes. Servers from before disk format 3 find
-  /// no clock, and refuse the change.
-  public static final String ENCRYPTED_CLOCK = "X-Backend-Encrypted-Clock";
-
   /// On a POST: `true` is the first step of an exclusive write, see ADR 12; `look` gets the same
   /// answer without a promise.
   public static final String CLAIM = "X-Backend-Claim";
@@ -342,10 +322,6 @@ public final class BackendHeaders {
   /// On a HEAD of an object: `true` asks only for [#STATE] and the clocks.
   public static final String STATE_ONLY = "X-Backend-State-Only";
 
-  /// In the answer to a claim: the device became a primary of the object by a ring whose data is
-  /// still moving, and may lack data that others have.
-  public static final String NEWCOMER = "X-Backend-Newcomer";
-
   /// On a PUT or DELETE, the second step: the data timestamp in the answer to the claim, `0` for
   /// none.
   public static final String CLAIMED = "X-Backend-Claimed";
@@ -373,9 +349,6 @@ public final class BackendHeaders {
 
   /// Names a proxy process. A HEAD with it takes a lease; a change with it gets [#LEASE_WAIT].
   public static final String LEASE_HOLDER = "X-Backend-Lease-Holder";
-
-  /// On the HEAD of a container: the sender knows imports and mirrors.
-  public static final String KNOWS_COPIES = "X-Backend-Knows-Copies";
 
   /// On the response to a change: the milliseconds for which other proxies' leases still run.
   public static final String LEASE_WAIT = "X-Backend-Lease-Wait";

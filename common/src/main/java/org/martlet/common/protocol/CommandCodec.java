@@ -44,7 +44,6 @@ public final class CommandCodec {
   private static final String TRAILERS = "trailers";
   private static final String TRUE = "true";
 
-  private static final String LONG_AGO = Timestamp.ofTicks(1).internal();
   private static final int MAX_EVENT = 16 * 1024;
 
   /// The most queues that one change names.
@@ -96,41 +95,6 @@ public final class CommandCodec {
     flag(BackendHeaders.TENTATIVE, change.isTentative(), to);
     flag(BackendHeaders.HEEDS_PROMISES, change.heedsPromises(), to);
     return to;
-  }
-
-  /// Servers from before disk format 2 would ignore the headers of some changes, and change or
-  /// delete the object itself. This gives them a clock that they refuse. It also does
-  /// [#hideFormat3].
-  ///
-  /// @param change from [#encode]
-  public static void hideFromOldServers(Headers change) {
-    if (hideFormat3(change)) {
-      return;
-    }
-    if (change.contains(BackendHeaders.OBJECT_VERSION)
-        || change.contains(BackendHeaders.IF_DATA_TIMESTAMP)
-        || change.contains(BackendHeaders.CLAIM)) {
-      change.set(BackendHeaders.CLOCK, change.getOr(BackendHeaders.TIMESTAMP, ""));
-      change.set(BackendHeaders.TIMESTAMP, LONG_AGO);
-    }
-  }
-
-  /// Servers from before disk format 3 would hand out ciphertext or an empty body as content, and
-  /// take a rewrite for a PUT. This moves the clock of such a change to where they do not find it.
-  ///
-  /// @param change from [#encode]
-  /// @return whether it is such a change
-  public static boolean hideFormat3(Headers change) {
-    if (!change.contains(Attributes.CRYPTO)
-        && !change.contains(Attributes.CRYPTO_META)
-        && !change.contains(Attributes.CODED)
-        && !change.contains(Attributes.STORAGE_CLASS)
-        && !change.contains(BackendHeaders.REWRITE)) {
-      return false;
-    }
-    change.set(BackendHeaders.ENCRYPTED_CLOCK, change.getOr(BackendHeaders.TIMESTAMP, ""));
-    change.remove(BackendHeaders.TIMESTAMP);
-    return true;
   }
 
   private static void write(DeviceCommand command, Headers to) {
@@ -200,7 +164,6 @@ public final class CommandCodec {
     if (transfer.hasTrailers()) {
       to.add(BackendHeaders.COMMIT, TRAILERS);
     } else if (transfer.isKept()) {
-      // Earlier releases refuse a value that they do not know.
       to.add(BackendHeaders.COMMIT, KEPT);
     }
     transfer.lengthHint().ifPresent(length -> to.set(BackendHeaders.LENGTH_HINT, length));
@@ -435,22 +398,16 @@ public final class CommandCodec {
     }
   }
 
-  /// The clock of a change, wherever it was hidden.
+  /// Returns the clock of a change.
+  ///
+  /// @throws Refused 400 if it is missing or invalid
   public static Timestamp clock(Headers from) {
-    if (from.contains(BackendHeaders.ENCRYPTED_CLOCK)) {
-      return required(from, BackendHeaders.ENCRYPTED_CLOCK);
-    }
-    return required(
-        from,
-        from.contains(BackendHeaders.CLOCK) ? BackendHeaders.CLOCK : BackendHeaders.TIMESTAMP);
+    return required(from, BackendHeaders.TIMESTAMP);
   }
 
   private static Timestamp required(Headers from, String name) {
-    @Nullable String value = from.get(name);
-    if (value == null) {
-      throw new Refused(400, "Missing " + name + " header");
-    }
-    return BackendFields.timestamp(name, value);
+    return BackendFields.timestamp(from, name)
+        .orElseThrow(() -> new Refused(400, "Missing " + name + " header"));
   }
 
   private static Optional<String> event(Headers from) {

@@ -8,8 +8,7 @@ import org.martlet.common.model.Timestamp;
 /// What a device must do to one object. A [DeviceChange] adds what all commands have in common, and
 /// [CommandCodec] puts both on the wire.
 ///
-/// Where a version is optional, a command without one means the version `null`, in the form that
-/// servers without versioning understand.
+/// Where a version is optional, a command without one means the version `null`.
 ///
 /// - Source: `docs/internals/protocol/objects.md`.
 public sealed interface DeviceCommand {

@@ -4,7 +4,7 @@ import org.martlet.common.model.Timestamp;
 
 /// The clock of a container's deletion that a majority has decided. It holds whatever rows the
 /// container has or gets: their writes were not acknowledged. The clock's offset tells it from
-/// other deletions, so it merges like them, also in the account and on servers that do not know it.
+/// other deletions, so it merges like them, also in the account.
 ///
 /// - Source: `docs/adr/0024-settings-are-leased.md`.
 public final class FinalDeletion {

@@ -13,7 +13,7 @@ import org.martlet.common.model.ObjectPath;
 /// parts, to the ledger of that upload.
 ///
 /// The attribute is bound to the name and the policy of its record, and devices refuse it on any
-/// other. So a program that knows no ledgers cannot copy a manifest unnoticed.
+/// other. So nothing can copy a manifest without its ledger.
 ///
 /// - Shape: `docs/internals/part-removal.md`.
 ///

@@ -73,7 +73,7 @@ public record ListedRow(
     return symlinkPath.isPresent();
   }
 
-  /// A server from before versioning lists no ids: all its objects are the version `null`.
+  /// Returns the id in a listing of versions, and the version `null` for a row without one.
   ///
   /// @throws IllegalArgumentException if the id is malformed
   public VersionId version() {

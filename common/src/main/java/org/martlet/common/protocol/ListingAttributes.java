@@ -110,8 +110,7 @@ public final class ListingAttributes {
   /// Whether segments that no manifest names are removed.
   public static final String REMOVE_SEGMENTS = CONTAINER + "Remove-Unreferenced-Segments";
 
-  /// The same for the parts of multipart uploads. It has a name of its own, because older servers
-  /// would look for references only in the parts' own account.
+  /// Whether parts of multipart uploads that no manifest names are removed.
   public static final String REMOVE_PARTS = CONTAINER + "Remove-Unreferenced-Parts";
 
   /// Whether Swift's API shows the ETags of a container's objects in quotes.

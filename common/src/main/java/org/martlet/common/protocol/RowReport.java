@@ -58,7 +58,7 @@ public record RowReport(ListingRow row, List<String> takenBy) {
     return text.equals("-") ? usual : Timestamp.parse(text);
   }
 
-  /// Whether a response has a report. That of an earlier release has none.
+  /// Whether a response has a report. It has none if listings do not show the change.
   public static boolean isIn(Headers response) {
     return response.contains(BackendHeaders.ROW);
   }

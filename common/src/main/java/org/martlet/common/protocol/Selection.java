@@ -97,8 +97,6 @@ public record Selection(
   public Headers encode(Timestamp now, boolean opensExpired) {
     Headers headers = new Headers().add(BackendHeaders.TIMESTAMP, now.internal());
     range.ifPresent(wanted -> headers.add(RangeRequest.HEADER, wanted.text()));
-    headers.addParsed(BackendHeaders.KNOWS_ENCRYPTION, "true");
-    headers.addParsed(BackendHeaders.KNOWS_FRAGMENTS, "true");
     encryptedRange.ifPresent(frames -> headers.add(BackendHeaders.ENCRYPTED_RANGE, frames.text()));
     if (!rangeIgnoredFor.isEmpty()) {
       headers.add(BackendHeaders.IGNORE_RANGE, String.join(",", rangeIgnoredFor));

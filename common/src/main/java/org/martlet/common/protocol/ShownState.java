@@ -21,7 +21,7 @@ public final class ShownState {
   private final int status;
   private final ObjectHead head;
 
-  /// Null from a server of an earlier release, and in the response to an invalid request.
+  /// Null if the device has refused the request without looking at the object.
   private final @Nullable String digest;
 
   private final boolean isFenced;
@@ -46,23 +46,22 @@ public final class ShownState {
     return isFenced;
   }
 
-  /// Without two digests, this compares what both responses have.
+  /// Whether the response lacks the digest that every response about an object has. It shows
+  /// nothing then, and its device counts as failed.
+  public boolean isMalformed() {
+    return digest == null && (status < 400 || status == 404 || status == 412 || status == 416);
+  }
+
+  /// Whether both devices have the same state, or have refused the request in the same way.
   public boolean isSame(ShownState other) {
-    if (digest != null && other.digest != null) {
-      return digest.equals(other.digest);
-    }
-    if (!head.isKnown() || !other.head.isKnown()) {
-      return head.isKnown() == other.head.isKnown() && status == other.status;
-    }
-    if (!head.etag().isEmpty() && !other.head.etag().isEmpty()) {
-      return head.etag().equals(other.head.etag()) && head.hasSameClocks(other.head);
-    }
-    return data().equals(other.data()) && head.stored().equals(other.head.stored());
+    return digest != null
+        ? digest.equals(other.digest)
+        : other.digest == null && status == other.status && !isMalformed();
   }
 
   /// Whether the device has never heard of the object, or has forgotten it.
   public boolean isBlank() {
-    return digest == null ? status == 404 && !head.isKnown() : digest.equals(NO_RECORD);
+    return NO_RECORD.equals(digest);
   }
 
   /// Whether the clocks leave it open that this has something which the other lacks.

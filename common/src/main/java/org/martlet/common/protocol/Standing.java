@@ -8,7 +8,7 @@ import org.martlet.common.http.Headers;
 ///
 /// - Source: `docs/adr/0025-majorities.md`.
 public enum Standing {
-  /// It has all that it has ever acknowledged. Servers of earlier releases count as this.
+  /// It has all that it has ever acknowledged.
   VOTER,
 
   /// It is new or has found damage, so it may lack what its place in the ring has acknowledged.

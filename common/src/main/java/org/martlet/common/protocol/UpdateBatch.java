@@ -1,9 +1,7 @@
 package org.martlet.common.protocol;
 
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -33,9 +31,6 @@ public final class UpdateBatch {
   /// The status of rows on stable storage at a device that is a [Standing#NEWCOMER].
   public static final int STORED_BY_NEWCOMER = 202;
 
-  private static final String CHECKED = "checked";
-  private static final byte[] CHECKED_START =
-      ("{\"" + CHECKED + "\"").getBytes(StandardCharsets.US_ASCII);
   private static final int FORMAT = 2;
   private static final int HEX = 16;
 
@@ -108,13 +103,6 @@ public final class UpdateBatch {
     return statuses;
   }
 
-  /// Whether the sender is of a release that acknowledges writes whatever becomes of their rows.
-  /// Later ones begin each batch with `"checked"`.
-  public static boolean isUnchecked(byte[] body) {
-    int length = CHECKED_START.length;
-    return body.length < length || !Arrays.equals(body, 0, length, CHECKED_START, 0, length);
-  }
-
   private interface Encoder<T> {
     void write(T update, ObjectNode node);
   }
@@ -125,7 +113,6 @@ public final class UpdateBatch {
 
   private static <T> byte[] encode(List<T> updates, Encoder<T> encoder) {
     ObjectNode root = JSON.createObjectNode();
-    root.put(CHECKED, true);
     root.put("version", FORMAT);
     ArrayNode array = root.putArray("updates");
     updates.forEach(update -> encoder.write(update, array.addObject()));
@@ -135,8 +122,7 @@ public final class UpdateBatch {
   private static <T> List<T> decode(byte[] body, String itemsName, Decoder<T> decoder) {
     JsonNode root = parse(body);
     if (root.path("version").asInt(0) != FORMAT) {
-      throw new IllegalArgumentException(
-          "the batch is not of version " + FORMAT + ": the servers are of different versions");
+      throw new IllegalArgumentException("the batch is not of version " + FORMAT);
     }
     JsonNode updates = root.path("updates");
     if (!updates.isArray()) {

@@ -35,8 +35,7 @@ public record VersionStanding(Timestamp at, State state) {
     return new VersionStanding(Timestamp.ofTicks(Timestamp.MAX_TICKS), State.GONE);
   }
 
-  /// The state that counts, from the answers of several devices; empty if one of them has a release
-  /// without locks.
+  /// The state that counts, from the answers of several devices; empty if one of them lacks the state.
   ///
   /// @throws IllegalArgumentException if an answer is invalid
   public static Optional<VersionStanding> latest(Collection<Headers> answers) {

@@ -19,12 +19,11 @@ public record MergeResult(Outcome outcome, @Nullable RecordClocks now) {
     NOT_PRIMARY(1),
     /// The sender did not send the body, and the receiver does not have it.
     BODY_NEEDED(2),
-    /// The receiver is busy or unusable now, or full without saying so.
+    /// The receiver is busy or unusable now.
     TRY_LATER(3),
 
-    /// The receiver has no room for it. Older servers know no number for that, so it is sent as
-    /// [#TRY_LATER], and a header of the response tells the difference.
-    FULL(3),
+    /// The receiver has no room for it.
+    FULL(8),
     /// The record does not fit its description, or can never be stored: it is no use to send it
     /// again.
     REFUSED(4),
@@ -62,23 +61,6 @@ public record MergeResult(Outcome outcome, @Nullable RecordClocks now) {
   /// @throws IllegalArgumentException with a message for the sender, if this is not a valid list
   public static List<MergeResult> decode(byte[] bytes) {
     return LIST.decode(bytes, HashList.MAX_ENTRIES);
-  }
-
-  /// The same for a response that may say that the receiver is full.
-  public static List<MergeResult> decode(byte[] bytes, boolean isFull) {
-    return decode(bytes).stream()
-        .map(
-            one ->
-                isFull && one.outcome == Outcome.TRY_LATER
-                    ? new MergeResult(Outcome.FULL, one.now)
-                    : one)
-        .toList();
-  }
-
-  /// Whether records were put off, and all of them for lack of space.
-  public static boolean isOnlyFull(List<MergeResult> results) {
-    return results.stream().anyMatch(one -> one.outcome == Outcome.FULL)
-        && results.stream().noneMatch(one -> one.outcome == Outcome.TRY_LATER);
   }
 
   private static void write(MergeResult result, ByteBuffer to) {

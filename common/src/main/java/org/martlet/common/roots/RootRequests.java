@@ -46,7 +46,7 @@ public final class RootRequests {
 
   private RootRequests() {}
 
-  /// Asks a server. One of an earlier release refuses the request.
+  /// Asks a server.
   ///
   /// @return the answers that it has given
   public static Map<RootQuestion, Roots> ask(

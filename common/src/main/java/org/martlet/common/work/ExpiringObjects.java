@@ -15,8 +15,7 @@ public record ExpiringObjects(Optional<String> next, @JsonProperty("objects") Li
   /// An object on the device.
   ///
   /// @param deleteAt seconds since the epoch
-  /// @param hides whether the expiry keeps the version; releases that do not tell it list no such
-  ///     object
+  /// @param hides whether the expiry keeps the version
   /// @param moment that of a version; empty for an object that was written without versioning
   public record Expiring(
       String container,

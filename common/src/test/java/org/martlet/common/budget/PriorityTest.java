@@ -40,7 +40,7 @@ class PriorityTest {
 
   @ParameterizedTest
   @CsvSource({"repl", "service"})
-  void theBackgroundWorkOfAnEarlierReleaseIsNoClientAndIsNeverDeferred(String kind) {
+  void backgroundWorkWithoutAPriorityIsNoClientAndIsNeverDeferred(String kind) {
     Headers headers = Headers.of(BackendHeaders.TRANSACTION, new BackgroundIds(kind, 1).next());
 
     assertThat(of(FRAGMENT, headers)).isEqualTo(Priority.UNPACED);

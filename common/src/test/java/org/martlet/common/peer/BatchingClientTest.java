@@ -126,12 +126,11 @@ class BatchingClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {120, 1200})
-  void eachServerGetsOneQuestionAndOneBatchAndEachCallerItsOwnResponse(int count) {
+  void eachServerGetsOneBatchAndEachCallerItsOwnResponse(int count) {
     List<Response> responses = readAll(count, 12, 1);
     IntStream.range(0, count)
         .forEach(i -> assertThat(text(responses.get(i))).isEqualTo("/d0/" + i));
-    assertThat(sent).hasSize(24).containsOnly(BatchHandler.PATH);
-    assertThat(client.callers(500)).isEqualTo(500);
+    assertThat(sent).hasSize(12).containsOnly(BatchHandler.PATH);
   }
 
   @ParameterizedTest
@@ -158,13 +157,10 @@ class BatchingClientTest {
   }
 
   @Test
-  void anEarlierReleaseGetsThemOneByOneAndIsAskedAgainLater() {
+  void aServerThatRefusesABatchGetsItsRequestsOneByOne() {
     server = this::serve;
     assertThat(readAll(50, 1, 1)).allMatch(Response::isSuccess);
     assertThat(sent).hasSize(51).containsOnlyOnce(BatchHandler.PATH);
-    assertThat(client.callers(500)).isEqualTo(16);
-    nanos.addAndGet(Duration.ofMinutes(10).toNanos());
-    assertThat(client.callers(500)).isEqualTo(500);
   }
 
   @Test
@@ -176,7 +172,7 @@ class BatchingClientTest {
         };
     assertThat(readAll(30, 1, 1)).allMatch(Response::isSuccess);
     assertThat(served).isEqualTo(IntStream.range(0, 30).mapToObj(i -> "GET /d0/" + i).toList());
-    assertThat(sent).hasSize(1 + 3);
+    assertThat(sent).hasSize(3);
   }
 
   @Test

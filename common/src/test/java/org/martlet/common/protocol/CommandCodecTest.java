@@ -42,8 +42,6 @@ class CommandCodecTest {
   private static final Checksums HI = new Checksums("49f68a5c8493ec2c0bf489821c21fc3b", 0xf59dd9c2);
 
   private static final String STAMP = "X-Timestamp: 1798300981.67512";
-  private static final String HIDDEN =
-      "X-Backend-Clock: 1798300981.67512; X-Timestamp: 0000000000.00001";
   private static final String OF_USUAL =
       "X-Backend-Object-Version: 1798300978.49625_000079da3d040001";
   private static final String OF_LOCKABLE =
@@ -161,7 +159,7 @@ class CommandCodecTest {
         arguments(
             new MakeCurrent(USUAL).at(AT),
             "PUT",
-            head("X-Backend-Make-Current: true", OF_USUAL, HIDDEN)),
+            head("X-Backend-Make-Current: true", OF_USUAL, STAMP)),
         arguments(
             new Post(Optional.empty(), head(TYPE)).at(AT).withOpenExpired(true),
             "POST",
@@ -169,33 +167,32 @@ class CommandCodecTest {
         arguments(
             new Post(Optional.of(VersionId.NULL), head("X-Object-Meta-A: 1")).at(AT),
             "POST",
-            head("X-Object-Meta-A: 1; X-Backend-Object-Version: null", HIDDEN)),
+            head("X-Object-Meta-A: 1; X-Backend-Object-Version: null", STAMP)),
         arguments(
             new SetRegisters(Optional.empty(), AT, Map.of(Register.ACL, ""), false).at(AT),
             "POST",
-            head(
-                "X-Backend-Register-Acl: ; X-Backend-If-Data-Timestamp: 1798300981.67512", HIDDEN)),
+            head("X-Backend-Register-Acl: ; X-Backend-If-Data-Timestamp: 1798300981.67512", STAMP)),
         arguments(
             new Claim(Optional.empty(), true, false).at(AT),
             "POST",
-            head("X-Backend-Claim: true", HIDDEN)),
+            head("X-Backend-Claim: true", STAMP)),
         arguments(
             new Claim(Optional.empty(), false, false).at(AT),
             "POST",
-            head("X-Backend-Claim: look", HIDDEN)),
+            head("X-Backend-Claim: look", STAMP)),
         arguments(
             Claim.storing(Fence.parse("2,0,1")).at(AT),
             "POST",
             head(
                 "X-Backend-Claim: look; X-Backend-Fence: 0000000002.00000,0000000000.00000,0000000001.00000",
-                HIDDEN)),
+                STAMP)),
         arguments(
             new Delete(Versioning.NEVER).at(AT).withEvent(Optional.of("event=x")),
             "DELETE",
             head("X-Backend-Event: event=x", STAMP)),
         arguments(
             new Delete(Versioning.ON).at(AT), "DELETE", head("X-Backend-Versioned: true", STAMP)),
-        arguments(new DeleteVersion(USUAL).at(AT), "DELETE", head(OF_USUAL, HIDDEN)));
+        arguments(new DeleteVersion(USUAL).at(AT), "DELETE", head(OF_USUAL, STAMP)));
   }
 
   /// What it sends for Object Lock.
@@ -205,22 +202,22 @@ class CommandCodecTest {
         arguments(
             new Claim(Optional.of(LOCKABLE), true, true).at(AT),
             "POST",
-            head("X-Backend-Claim: true", BYPASS, OF_LOCKABLE, HIDDEN)),
+            head("X-Backend-Claim: true", BYPASS, OF_LOCKABLE, STAMP)),
         arguments(
             claimed(new Decide(LOCKABLE, Map.of(Register.RETENTION, retention), false, false)),
             "POST",
-            head("X-Backend-Register-Retention: " + retention, CLAIMED, OF_LOCKABLE, HIDDEN)),
+            head("X-Backend-Register-Retention: " + retention, CLAIMED, OF_LOCKABLE, STAMP)),
         arguments(
             claimed(new Decide(LOCKABLE, Map.of(), true, true)),
             "POST",
-            head("X-Backend-Removal: true", BYPASS, CLAIMED, OF_LOCKABLE, HIDDEN)),
+            head("X-Backend-Removal: true", BYPASS, CLAIMED, OF_LOCKABLE, STAMP)),
         arguments(
             new DeleteVersion(LOCKABLE, false, true, true).at(AT),
             "DELETE",
-            head("X-Backend-Removal: true", BYPASS, OF_LOCKABLE, HIDDEN)));
+            head("X-Backend-Removal: true", BYPASS, OF_LOCKABLE, STAMP)));
   }
 
-  /// What its background services send. They hide nothing from older servers.
+  /// What background services send.
   static Stream<Arguments> services() {
     String unlisted = "X-Backend-No-Listing-Update: yes";
     return Stream.of(
@@ -250,21 +247,11 @@ class CommandCodecTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"uploads", "changes", "locks"})
-  void headsAreThoseOfTheLastReleasesProxy(DeviceChange change, String method, Headers head) {
+  @MethodSource({"uploads", "changes", "locks", "services"})
+  void headsAreThoseOfTheProtocol(DeviceChange change, String method, Headers head) {
     Headers sent = CommandCodec.encode(change);
-    CommandCodec.hideFromOldServers(sent);
     assertThat(CommandCodec.method(change.command())).isEqualTo(method);
     assertThat(fields(sent)).containsExactlyInAnyOrderElementsOf(fields(head));
-    assertSame(CommandCodec.decode(method, head), change);
-  }
-
-  @ParameterizedTest
-  @MethodSource("services")
-  void headsAreThoseOfTheLastReleasesServices(DeviceChange change, String method, Headers head) {
-    assertThat(CommandCodec.method(change.command())).isEqualTo(method);
-    assertThat(fields(CommandCodec.encode(change)))
-        .containsExactlyInAnyOrderElementsOf(fields(head));
     assertSame(CommandCodec.decode(method, head), change);
   }
 
@@ -313,9 +300,6 @@ class CommandCodecTest {
   void changesComeBackAsTheyWereSent(@ForAll Random random) {
     DeviceChange change = change(random);
     Headers sent = CommandCodec.encode(change);
-    if (random.nextBoolean()) {
-      CommandCodec.hideFromOldServers(sent);
-    }
     assertSame(CommandCodec.decode(CommandCodec.method(change.command()), sent), change);
   }
 
@@ -452,19 +436,5 @@ class CommandCodecTest {
 
   private static <T> T any(Random random, List<T> values) {
     return values.get(random.nextInt(values.size()));
-  }
-
-  @Test
-  void olderServersFindNoClockInAnEncryptedChange() {
-    for (String attribute : List.of(Attributes.CRYPTO, Attributes.CRYPTO_META)) {
-      Timestamp at = Timestamp.ofTicks(77);
-      Headers sent =
-          CommandCodec.encode(
-              new DeviceCommand.Post(Optional.of(VersionId.NULL), Headers.of(attribute, "x"))
-                  .at(at));
-      CommandCodec.hideFromOldServers(sent);
-      assertThat(sent.contains("X-Timestamp") || sent.contains("X-Backend-Clock")).isFalse();
-      assertThat(CommandCodec.decode("POST", sent).at()).isEqualTo(at);
-    }
   }
 }

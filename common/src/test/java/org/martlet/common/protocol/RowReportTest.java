@@ -35,7 +35,7 @@ class RowReportTest {
   }
 
   @Test
-  void anEarlierReleaseReportsNothing() {
+  void aResponseWithoutARowReportsNothing() {
     assertThat(RowReport.isIn(new Headers())).isFalse();
     assertThat(RowReport.row(new Headers(), "o", 0)).isEmpty();
   }

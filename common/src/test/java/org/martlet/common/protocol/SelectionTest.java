@@ -32,11 +32,7 @@ class SelectionTest {
   void aClientsOtherHeadersDoNotReachDevices() {
     Selection plain = ofClient("X-Backend-Object-Version", "null", "X-Backend-Etag-Is-At", "A");
 
-    assertThat(sent(plain, false))
-        .containsExactly(
-            "X-Timestamp: 0000000007.00000",
-            "X-Backend-Knows-Encryption: true",
-            "X-Backend-Knows-Fragments: true");
+    assertThat(sent(plain, false)).containsExactly("X-Timestamp: 0000000007.00000");
   }
 
   @Test
@@ -49,8 +45,6 @@ class SelectionTest {
         .containsExactly(
             "X-Timestamp: 0000000007.00000",
             "Range: bytes=1-",
-            "X-Backend-Knows-Encryption: true",
-            "X-Backend-Knows-Fragments: true",
             "X-Backend-Ignore-Range-If-Metadata-Present:"
                 + " X-Object-Sysmeta-Symlink-Target,X-Static-Large-Object",
             "X-Backend-Etag-Is-At: X-Object-Sysmeta-Slo-Etag",

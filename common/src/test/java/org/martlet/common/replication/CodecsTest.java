@@ -79,12 +79,7 @@ class CodecsTest {
       merged.add(new MergeResult(outcome, clocks));
       merged.add(new MergeResult(outcome, null));
     }
-    // These two share a number, and a header tells which one a response has.
-    for (boolean isFull : List.of(false, true)) {
-      MergeResult.Outcome other = isFull ? MergeResult.Outcome.TRY_LATER : MergeResult.Outcome.FULL;
-      List<MergeResult> sent = merged.stream().filter(one -> one.outcome() != other).toList();
-      assertThat(MergeResult.decode(MergeResult.encode(sent), isFull)).isEqualTo(sent);
-    }
+    assertThat(MergeResult.decode(MergeResult.encode(merged))).isEqualTo(merged);
     List<ForgetItem.Outcome> forgotten = Arrays.asList(ForgetItem.Outcome.values());
     assertThat(ForgetItem.decodeOutcomes(ForgetItem.encodeOutcomes(forgotten)))
         .isEqualTo(forgotten);

@@ -244,19 +244,8 @@ final class ContainerVerbs implements Verbs {
     Headers headers =
         Answers.withClocks(
             call.fields().get(BackendHeaders.CLOCKS_OF), state, existing(call, state));
-    if (!call.fields().isTrue(BackendHeaders.KNOWS_COPIES)) {
-      headers.forEach(ContainerVerbs::mustSuitEarlierReleases);
-    }
     ListingAnswer.addSpanDigest(call, id, listingLimit, headers);
     return Response.empty(204, headers.set("Content-Type", format.contentType()));
-  }
-
-  /// No list has all proxies, but each needs the settings before it touches an object. Unlike 503,
-  /// this status does not make it avoid the device.
-  private static void mustSuitEarlierReleases(String setting, String value) {
-    if (ListingAttributes.meansCopies(setting, value)) {
-      throw new Refused(501, "The container is imported or replicated: upgrade this proxy");
-    }
   }
 
   private Response get(Call call, ListingId id) throws ListingFault {
@@ -292,7 +281,7 @@ final class ContainerVerbs implements Verbs {
       return listings.of(
           containers(call).versions(id, query, call.query().versionMarker()),
           isForS3 ? ListingWriter.s3(foreign ? S3Views::withForeignId : S3Views::version) : inJson,
-          state -> listed(call, state, policy).set(BackendHeaders.REVERSED, "" + query.reverse()),
+          state -> listed(call, state, policy),
           call);
     }
     boolean links = !fields.isTrue(BackendHeaders.NO_VERSION_LINKS);
@@ -427,9 +416,6 @@ final class ContainerVerbs implements Verbs {
   @Override
   public CompletableFuture<Response> update(ListingDevice device, byte[] batch)
       throws ListingFault {
-    if (UpdateBatch.isUnchecked(batch)) {
-      late.unchecked();
-    }
     return batches.take(device, batch);
   }
 }

@@ -37,12 +37,7 @@ final class ListingSearch {
 
   private static Headers headers() {
     return Headers.of(
-        BackendHeaders.ALLOW_RESERVED_NAMES,
-        "true",
-        BackendHeaders.SHOW_DELETED,
-        "true",
-        BackendHeaders.KNOWS_COPIES,
-        "true");
+        BackendHeaders.ALLOW_RESERVED_NAMES, "true", BackendHeaders.SHOW_DELETED, "true");
   }
 
   static List<Listing> listings(Asking asking, Places places, ObjectPath path) {

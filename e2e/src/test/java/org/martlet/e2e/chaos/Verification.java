@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PartitionId;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.ring.Ring;
 import org.martlet.common.ring.RingDevice;
@@ -123,11 +122,7 @@ final class Verification {
         device.address(),
         target(device, partition, truth),
         Backend.POLICY,
-        Integer.toString(policy.index()),
-        BackendHeaders.KNOWS_ENCRYPTION,
-        "true",
-        BackendHeaders.KNOWS_FRAGMENTS,
-        "true");
+        Integer.toString(policy.index()));
   }
 
   /// Only a proxy can tell what an encrypted or coded copy holds. That speaks for all copies if

@@ -122,7 +122,14 @@ final class ContainerService implements AutoCloseable {
                                     System::nanoTime))));
     HttpHandler ofAccounts =
         new ReconPage(context, "account", disks)
-            .before(roots.apply(ListingKind.ACCOUNT).before(server.accountHandler()));
+            .before(
+                roots
+                    .apply(ListingKind.ACCOUNT)
+                    .before(
+                        new BatchHandler(
+                            cluster.signature(runtime.clock()),
+                            server.accountHandler(),
+                            System::nanoTime)));
     Addressee ofContainerRing = addressee(containersHere, cluster.containerRing(), runtime);
     Addressee ofAccountRing = addressee(accountsHere, cluster.accountRing(), runtime);
     @Nullable HttpServer containers = null;

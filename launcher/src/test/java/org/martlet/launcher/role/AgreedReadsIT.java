@@ -84,10 +84,8 @@ class AgreedReadsIT {
   void anEncryptedRecordIsWrittenBack() throws Exception {
     put(ALL, 1, "old");
     put(List.of(0), 2, "ciphertext", Attributes.CRYPTO, "key");
-    assertThat(text(getWithout(2, BackendHeaders.KNOWS_ENCRYPTION, "true")))
-        .isEqualTo("ciphertext");
-    assertThat(header(getWithout(0, BackendHeaders.KNOWS_ENCRYPTION, "true"), Attributes.CRYPTO))
-        .isEqualTo("key");
+    assertThat(text(getWithout(2))).isEqualTo("ciphertext");
+    assertThat(header(getWithout(0), Attributes.CRYPTO)).isEqualTo("key");
   }
 
   @Test

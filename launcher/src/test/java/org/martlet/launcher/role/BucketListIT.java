@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.clusterclient.backend.ListingServers;
 import org.martlet.common.http.Bodies;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.PercentCoding;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
@@ -420,11 +419,7 @@ class BucketListIT {
     @Override
     public Response read(Ask ask, boolean newest) {
       String target = "/d1/0" + PercentCoding.encodePath(ask.path().toString()) + "?" + ask.query();
-      ListingNode.Answer answer = node.send(ask.method(), target, new byte[0]);
-      return new Response(
-          answer.status(),
-          answer.headers(),
-          Body.of(answer.body().getBytes(StandardCharsets.UTF_8)));
+      return node.open(ask.method(), target, new byte[0], ask.headers().copy());
     }
 
     @Override

@@ -53,9 +53,8 @@ class KeylessNodeIT extends NodeCase {
 
   /// Writes the stored bytes once more, later, to a place where they do not belong.
   private Timestamp misplace(Place object, RingDevice device, Place wrong) throws ReplicaFault {
-    Headers known =
-        Headers.of(BackendHeaders.KNOWS_ENCRYPTION, "true", BackendHeaders.KNOWS_FRAGMENTS, "true");
-    Response read = sendTo(object.primaries().getFirst(), object, "GET", known, Body.empty());
+    Response read =
+        sendTo(object.primaries().getFirst(), object, "GET", new Headers(), Body.empty());
     ObjectHead head = ObjectHead.of(read.headers());
     Transfer sums =
         Transfer.known(

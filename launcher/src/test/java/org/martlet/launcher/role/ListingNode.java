@@ -152,18 +152,16 @@ final class ListingNode implements AutoCloseable {
     return new DeviceCalls(wire, new Endpoint("127.0.0.1", port()), DEVICE);
   }
 
-  Answer send(String method, String target, byte[] body, String... fields) {
-    Headers headers = Headers.of(fields);
+  /// Returns the response with its body still unread.
+  Response open(String method, String target, byte[] body, Headers headers) {
     signature.sign(method, target, body.length, headers);
+    Request request = new Request(method, target, headers, Body.of(body));
+    return client.send(new Endpoint("127.0.0.1", port()), request, TIMEOUTS).response().join();
+  }
+
+  Answer send(String method, String target, byte[] body, String... fields) {
+    Response response = open(method, target, body, Headers.of(fields));
     try {
-      Response response =
-          client
-              .send(
-                  new Endpoint("127.0.0.1", port()),
-                  new Request(method, target, headers, Body.of(body)),
-                  TIMEOUTS)
-              .response()
-              .get(60, TimeUnit.SECONDS);
       byte[] read = Bodies.readAll(response.body(), 64 << 20).get(60, TimeUnit.SECONDS);
       return new Answer(
           response.status(), response.headers(), new String(read, StandardCharsets.UTF_8));

@@ -324,13 +324,12 @@ class MajorityListingsIT {
   }
 
   @Test
-  void serversWithoutDigestsListAsBefore() throws Exception {
+  void aReplicaThatSendsNoDigestHasFailed() throws Exception {
     put("a", x, y, z);
     edit =
         (node, headers) ->
             headers.remove(BackendHeaders.LISTING_DIGEST).remove(BackendHeaders.SPAN_DIGEST);
-    assertThat(list("")).containsExactly("a");
-    assertThat(requests).noneMatch(request -> request.contains("replication"));
+    assertThat(read("GET", "").status()).isEqualTo(503);
   }
 
   private void put(String name, ListingNode... nodes) {

@@ -390,7 +390,6 @@ abstract class NodeCase {
 
   BackendAnswer changeOn(RingDevice device, Place object, DeviceChange change, Body body) {
     Headers headers = CommandCodec.encode(change);
-    CommandCodec.hideFormat3(headers);
     Response response =
         sendTo(device, object, CommandCodec.method(change.command()), headers, body);
     UnwantedBody.discard(response.body());

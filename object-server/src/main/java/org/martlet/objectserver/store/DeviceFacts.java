@@ -98,10 +98,7 @@ public record DeviceFacts(
   public record Blobs(long files, long referenced, long bytes) {}
 
   /// The device's content in one storage policy.
-  ///
-  /// @param fragments null from a release without them
-  public record Policy(
-      int policy, long objects, long bytes, long tombstones, @Nullable Long fragments) {}
+  public record Policy(int policy, long objects, long bytes, long tombstones, long fragments) {}
 
   /// Listing updates that were not delivered.
   ///

@@ -139,10 +139,6 @@ class CodedRecordsIT {
   private int send(DeviceCommand command) throws Exception {
     Headers headers =
         CommandCodec.encode(command.at(Timestamp.ofTicks(++ticks)).withoutListingUpdate());
-    CommandCodec.hideFromOldServers(headers);
-    assertThat(headers.contains(Attributes.CODED) && headers.contains("X-Timestamp"))
-        .as("an earlier release would store it")
-        .isFalse();
     return node.send(CommandCodec.method(command), PATH, Body.empty(), headers).status();
   }
 
@@ -156,8 +152,7 @@ class CodedRecordsIT {
   }
 
   private Answer get(String... headers) throws Exception {
-    return node.send(
-        "GET", PATH, Body.empty(), Headers.of(headers).add(BackendHeaders.KNOWS_FRAGMENTS, "true"));
+    return node.send("GET", PATH, Body.empty(), Headers.of(headers));
   }
 
   private Answer peer(String method, String what, byte[] body) throws Exception {
@@ -259,7 +254,6 @@ class CodedRecordsIT {
   @Test
   void itHasTheSizeAndEtagOfItsContentInEveryFormButNoBytes() throws Exception {
     assertThat(put(body(0))).isEqualTo(201);
-    assertThat(node.send("GET", PATH).status()).isEqualTo(501);
     ObjectHead first = ObjectHead.of(get().headers());
     CodedBody moved = body(0);
     assertThat(rewrite(body(0))).isEqualTo(201);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,20 +38,14 @@ import org.martlet.common.fragment.PageParser;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Endpoint;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Request;
-import org.martlet.common.http.Response;
-import org.martlet.common.http.server.HttpServer;
-import org.martlet.common.http.server.HttpServerConfig;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.model.PathHasher;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
-import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.CodedBody;
 import org.martlet.common.replication.HashRange;
-import org.martlet.common.runtime.Waiting;
 
 /// The requests with which repair moves many fragments at once, through their client.
 class FragmentPagesIT {
@@ -257,33 +250,5 @@ class FragmentPagesIT {
     assertThat(from.listAll(CODED, ranges(some), Optional.empty(), 1000))
         .map(ListedFragment::name)
         .isEqualTo(some);
-  }
-
-  @Test
-  void aServerThatKnowsNoPagesIsAskedForEachRangeAndFragment() throws Exception {
-    List<Whole> page = new ArrayList<>(List.of(fragment(1 << 20)));
-    Stream.generate(() -> fragment(100)).limit(8).forEach(page::add);
-    device.writePage(CODED, page);
-    try (HttpServer old =
-        HttpServer.start(
-            HttpServerConfig.on("127.0.0.1", 0), node.loops, any -> withoutPages(any.request()))) {
-      DeviceFragments older = connect(new Endpoint("127.0.0.1", old.port()));
-      assertListsSomeRanges(older, page);
-      assertThat(read(older, page)).isEqualTo(contents(page));
-
-      damage(files("blobs").getFirst(), 1_000_000);
-      assertThat(read(older, page)).isEqualTo(contents(page.subList(1, 9)));
-    }
-    Waiting.await("the reads have ended", () -> node.buffers.outstanding() == 0);
-  }
-
-  private CompletableFuture<Response> withoutPages(Request request) {
-    if (request.method().equals("POST")) {
-      return CompletableFuture.completedFuture(
-          Response.empty(400, Headers.of(BackendHeaders.FRAGMENTS, "true")));
-    }
-    Request passedOn = new Request(request.method(), request.target(), new Headers(), Body.empty());
-    node.signature.sign(node.endpoint(), passedOn);
-    return node.client.send(node.endpoint(), passedOn, RequestTimeouts.LONG).response();
   }
 }

@@ -456,7 +456,7 @@ class FragmentsIT {
           .isEqualTo(401);
     }
     assertThatThrownBy(() -> RootRequests.ask(wire(), node.endpoint(), questions))
-        .as("a server without the page, as of an earlier release, is not taken to be down")
+        .as("a server without the page is not taken to be down")
         .isInstanceOfSatisfying(
             ReplicaFault.class, fault -> assertThat(fault.isOfDevice()).isFalse());
   }
@@ -583,7 +583,7 @@ class FragmentsIT {
   }
 
   @Test
-  void garbledRequestsAreRefusedAndDoNotLookLikeAnEarlierRelease() throws Exception {
+  void garbledRequestsAreRefused() throws Exception {
     assertThatThrownBy(() -> device.list(CODED, ALL, Optional.empty(), 1001))
         .hasMessageContaining("limit is not in 1..1000");
     Sample sample = sample(10);
@@ -611,8 +611,6 @@ class FragmentsIT {
       ObjectNode.Answer answer =
           send(new Request(good.method(), target.toString(), good.headers(), body));
       assertThat(answer.status()).as(target.toString()).isIn(200, 201, 202, 204, 400, 404, 503);
-      assertThat(answer.headers().contains(BackendHeaders.FRAGMENTS))
-          .isEqualTo(answer.status() >= 400);
     }
   }
 
@@ -629,16 +627,16 @@ class FragmentsIT {
   }
 
   @Test
-  void anEarlierReleaseHasNoFragmentsAndTakesNone() throws Exception {
-    try (HttpServer old =
+  void aServerThatRefusesRequestsHasFailedAndDoesNotCountAsEmpty() throws Exception {
+    try (HttpServer refusing =
         HttpServer.start(
             HttpServerConfig.on("127.0.0.1", 0),
             node.loops,
             any -> CompletableFuture.completedFuture(Response.text(400, "Invalid path")))) {
-      connect(new Endpoint("127.0.0.1", old.port()));
+      connect(new Endpoint("127.0.0.1", refusing.port()));
       Sample sample = sample(1);
-      assertThat(device.digests(CODED, 10)).isEmpty();
-      assertThat(device.look(CODED, sample.name()).indexes()).isEmpty();
+      assertThatThrownBy(() -> device.digests(CODED, 10)).isInstanceOf(ReplicaFault.class);
+      assertThatThrownBy(() -> device.look(CODED, sample.name())).isInstanceOf(ReplicaFault.class);
       assertThatThrownBy(() -> store(sample, HOME)).isInstanceOf(ReplicaFault.class);
       assertThatThrownBy(() -> dropGarbage(sample)).isInstanceOf(ReplicaFault.class);
     }

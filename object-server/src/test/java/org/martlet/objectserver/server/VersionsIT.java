@@ -81,7 +81,6 @@ class VersionsIT {
     return node.send("GET", "/a/c/o", headers);
   }
 
-  /// A proxy of an older release copies all attributes, and tells no ledger.
   @Test
   void aManifestWithTheMarkOfAnotherNameIsRefused() throws Exception {
     LedgerMark mark =
@@ -91,7 +90,7 @@ class VersionsIT {
             .get(Attributes.UPLOAD_LEDGER);
     Answer refused = put(1, "[]", Attributes.UPLOAD_LEDGER, foreign);
     assertThat(refused.status()).isEqualTo(400);
-    assertThat(refused.text()).contains("upgrade the proxy");
+    assertThat(refused.text()).contains("belongs to another object");
     String own =
         mark.addedTo(new Headers(), ObjectPath.object("a", "c", "o"), 0)
             .get(Attributes.UPLOAD_LEDGER);
@@ -406,7 +405,7 @@ class VersionsIT {
     place(true, false);
     Answer newcomer = send("POST", 1, "X-Backend-Claim", "true");
     assertThat(newcomer.status()).isEqualTo(202);
-    assertThat(newcomer.headers().get("X-Backend-Newcomer")).isEqualTo("true");
+    assertThat(newcomer.headers().get("X-Backend-Standing")).isEqualTo("newcomer");
     place(false, true);
     assertThat(send("POST", 2, "X-Backend-Claim", "true").status()).isEqualTo(202);
     place(false, false);

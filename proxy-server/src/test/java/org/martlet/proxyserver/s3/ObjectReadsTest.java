@@ -71,12 +71,7 @@ class ObjectReadsTest {
             "X-Backend-Etag-Is-At",
             "X-Object-Sysmeta-Secret"));
     assertThat(asked.getFirst().selection().encode(Timestamp.ZERO, false).names())
-        .containsExactly(
-            "X-Timestamp",
-            "Range",
-            "X-Backend-Knows-Encryption",
-            "X-Backend-Knows-Fragments",
-            "If-Match");
+        .containsExactly("X-Timestamp", "Range", "If-Match");
   }
 
   @Test

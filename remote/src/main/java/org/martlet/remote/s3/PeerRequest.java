@@ -33,7 +33,7 @@ public record PeerRequest(byte[] message, Body body) {
 
   /// The number of the protocol between sites. A site takes requests only with its own number, so
   /// raise it when a release changes a message or a reply. Sites that name none have number 1.
-  public static final int PROTOCOL = 2;
+  public static final int PROTOCOL = 3;
 
   private static final String FRAME = "x-amz-martlet-message";
   private static final Pattern FRAME_FIELDS =

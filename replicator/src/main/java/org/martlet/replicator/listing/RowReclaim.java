@@ -67,15 +67,7 @@ final class RowReclaim {
 
   /// See [SpaceExchange.Reclaim#finishAlone].
   Reclaimed alone(Pass pass, Set<PartitionId> partitions) throws LocalFault {
-    try {
-      return reclaim(pass, partitions, local::reclaimAlone);
-    } catch (LocalFault e) {
-      if (e.fault().kind() == ReplicaFault.Kind.PROTOCOL) {
-        // During an upgrade, an older server does not know this request, and keeps its rows.
-        return Reclaimed.NOTHING;
-      }
-      throw e;
-    }
+    return reclaim(pass, partitions, local::reclaimAlone);
   }
 
   private interface ReclaimCall {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// The root digests of a node's devices and of all their peers, from one request to each server.
 /// The requests go out together, so that few writes come between the answers.
 ///
-/// A server that fails, or is of an earlier release, has no answers. The passes then ask its
+/// A server that fails has no answers. The passes then ask its
 /// devices, and so find out what is wrong.
 ///
 /// - Threads: any.

@@ -52,7 +52,7 @@ public interface ObjectReplica extends Replica {
 
   /// Whole records with their bodies, as bytes to pass on. Bodies longer than [#MAX_BATCHED_BODY],
   /// and records that are gone or damaged, are left out. The answer ends early if it would be too
-  /// large. An older server, or one that is short of memory, leaves out bodies above 1 MiB, too.
+  /// large. A server that is short of memory leaves out bodies above 1 MiB, too.
   ///
   /// @return in the order of the request
   List<RecordFrame> fetch(List<RecordName> names) throws ReplicaFault;
@@ -78,7 +78,7 @@ public interface ObjectReplica extends Replica {
     DROPPED,
     /// A tombstone past its time.
     PURGED,
-    /// The same on another primary: see [ForgetItem#lapsed]. Older servers refuse the request.
+    /// The same on another primary: see [ForgetItem#lapsed].
     LAPSED,
     /// A coded record for which a peer has answered [MergeResult.Outcome#BODY_GONE].
     BODY_GONE,
@@ -89,7 +89,7 @@ public interface ObjectReplica extends Replica {
     IF_BODY_GONE
   }
 
-  /// The same device, which also takes records that belong elsewhere. Older servers do not.
+  /// The same device, which also takes records that belong elsewhere.
   default ObjectReplica asStandIn() {
     return this;
   }

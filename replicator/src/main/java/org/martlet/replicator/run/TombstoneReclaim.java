@@ -163,7 +163,7 @@ final class TombstoneReclaim {
     private final Pass pass;
     private final AtomicLong forgotten = new AtomicLong();
 
-    /// The peers that have failed, or are of a release that only forgets by itself.
+    /// The peers that have failed. Their own passes forget the tombstones.
     private final Set<RingDevice> leftAlone = ConcurrentHashMap.newKeySet();
 
     Purge(Pass pass) {

@@ -54,7 +54,7 @@ public interface HandoverReports {
   /// @param server by its address for replication
   Report of(Endpoint server, int policy) throws ReplicaFault;
 
-  /// What a server has heard from all others. Earlier releases do not tell.
+  /// What a server has heard from all others. A source of single reports has no such summary.
   default HandoverSummary summary(Endpoint collector, int policy) throws ReplicaFault {
     throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, collector + " has no summaries");
   }

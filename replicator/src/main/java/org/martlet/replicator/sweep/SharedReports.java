@@ -55,7 +55,7 @@ record SharedReports(HandoverReports direct, Ring ring, int policy) {
           break;
         }
       } catch (ReplicaFault | IllegalArgumentException e) {
-        // It is away, or of a release without summaries.
+        // It is away, or its summary is unusable. The next collector stands in.
       }
     }
     return mayCome ? Optional.empty() : Optional.of(direct);

@@ -64,7 +64,7 @@ final class FakeFragments implements DeviceFragments {
   boolean hasMemoryForPages = true;
   boolean full;
 
-  /// An older server does not say that it is full.
+  /// How it refuses a write while it is full.
   ReplicaFault.Kind refusal = ReplicaFault.Kind.FULL;
 
   int openReads;
@@ -153,6 +153,19 @@ final class FakeFragments implements DeviceFragments {
                         name.body().hash(), stored.get(name).described().body(), name.index()))
             .toList();
     listed += page.size();
+    return page;
+  }
+
+  @Override
+  public List<ListedFragment> listAll(
+      int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit) {
+    for (int i = 1; i < ranges.size(); i++) {
+      if (ranges.get(i - 1).last().compareTo(ranges.get(i).first()) >= 0) {
+        throw new AssertionError("a server refuses ranges that do not ascend: " + ranges);
+      }
+    }
+    List<ListedFragment> page = new ArrayList<>();
+    ranges.forEach(range -> page.addAll(list(policy, range, after, limit - page.size())));
     return page;
   }
 

@@ -84,8 +84,8 @@ final class RestingCluster {
   /// The changes that a copy has, as bits. Each has the lowest.
   final Map<Copy, Long> changes = new HashMap<>();
 
-  /// Whether a server, by its address, is of a release that answers only for single devices.
-  Predicate<String> isEarlier = address -> false;
+  /// Whether a server, by its address, fails the request for the roots of many devices.
+  Predicate<String> refusesLooks = address -> false;
 
   Consumer<String> beforeRequest = kind -> {};
 
@@ -278,8 +278,8 @@ final class RestingCluster {
     public Map<RootQuestion, Roots> ask(Endpoint server, List<RootQuestion> questions)
         throws ReplicaFault {
       count("look");
-      if (isEarlier.test(server.host())) {
-        throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, "it answered 400");
+      if (refusesLooks.test(server.host())) {
+        throw new ReplicaFault(ReplicaFault.Kind.UNAVAILABLE, "it answered 503");
       }
       return Maps.toMap(questions, question -> answer(server, question));
     }

@@ -84,11 +84,11 @@ class RestingClusterSimTest {
     assertThat(cluster.requests.count("differing")).isZero();
   }
 
-  @ParameterizedTest(name = "among earlier releases: {0}")
+  @ParameterizedTest(name = "with failing looks: {0}")
   @ValueSource(booleans = {false, true})
-  void aDifferenceThatNoHintNamesIsFoundWithinTheInterval(boolean mixed) {
+  void aDifferenceThatNoHintNamesIsFoundWithinTheInterval(boolean failing) {
     RestingCluster cluster = small();
-    cluster.isEarlier = address -> mixed && !address.endsWith(".0");
+    cluster.refusesLooks = address -> failing && !address.endsWith(".0");
     cluster.run(INTERVAL.minusSeconds(1));
     for (int partition = 0; partition < 8; partition++) {
       cluster.changes.put(cluster.copies(OBJECTS, partition).getFirst(), 3L);
@@ -107,14 +107,14 @@ class RestingClusterSimTest {
   }
 
   @Test
-  void onlyTheDevicesOfAnEarlierReleaseAreAskedOneByOne() {
+  void onlyTheDevicesOfAServerWhoseLookFailsAreAskedOneByOne() {
     RestingCluster cluster = small();
-    cluster.isEarlier = address -> true;
+    cluster.refusesLooks = address -> true;
     cluster.run(INTERVAL);
     int all = cluster.requests.count("differing");
     cluster.requests.clear();
 
-    cluster.isEarlier = address -> address.endsWith(".0");
+    cluster.refusesLooks = address -> address.endsWith(".0");
     cluster.run(INTERVAL);
 
     assertThat(cluster.requests.count("differing")).as("to it, and from it").isEqualTo(all / 2);

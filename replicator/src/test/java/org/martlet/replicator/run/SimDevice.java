@@ -61,8 +61,8 @@ final class SimDevice {
   boolean full;
   int tombstonesPerPage = Integer.MAX_VALUE;
 
-  /// Whether its server is of a release that forgets no tombstone for a peer.
-  boolean isOld;
+  /// Whether a peer's request to forget tombstones fails.
+  boolean failsToForget;
 
   /// Records that it refuses, because their coded bodies are missing.
   final Set<RecordName> orphans = new HashSet<>();

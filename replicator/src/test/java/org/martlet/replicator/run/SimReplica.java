@@ -164,7 +164,7 @@ final class SimReplica implements ObjectReplica, RepairSource {
   @Override
   public List<ForgetItem.Outcome> forget(ObjectReplica.Reason reason, List<ForgetItem> items)
       throws ReplicaFault {
-    if (reason == Reason.LAPSED && to.device.isOld) {
+    if (reason == Reason.LAPSED && to.device.failsToForget) {
       throw new ReplicaFault(ReplicaFault.Kind.PROTOCOL, "it answered 400");
     }
     return call(

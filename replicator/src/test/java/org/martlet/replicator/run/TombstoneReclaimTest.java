@@ -111,15 +111,17 @@ class TombstoneReclaimTest {
   }
 
   @Test
-  void anOlderServerForgetsByItself() {
-    SimNode old = primaries.getLast();
-    old.device.isOld = true;
+  void aPeerThatCouldNotBeToldForgetsByItself() {
+    SimNode peer = primaries.getLast();
+    peer.device.failsToForget = true;
     deleteLongAgo(10);
     primaries.getFirst().replicator.passNow();
     pass(5 * SECOND);
-    assertThat(primaries).filteredOn(node -> !node.device.records().isEmpty()).containsExactly(old);
+    assertThat(primaries)
+        .filteredOn(node -> !node.device.records().isEmpty())
+        .containsExactly(peer);
     assertThat(primaries.getFirst().replicator.status().holdings().getFirst().faults()).isEmpty();
     pass(90 * SECOND);
-    assertThat(old.device.records()).isEmpty();
+    assertThat(peer.device.records()).isEmpty();
   }
 }

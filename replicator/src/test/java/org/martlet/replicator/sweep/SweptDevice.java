@@ -93,6 +93,12 @@ final class SweptDevice implements BodyReferences, DeviceFragments {
   }
 
   @Override
+  public List<ListedFragment> listAll(
+      int policy, List<HashRange> ranges, Optional<FragmentName> after, int limit) {
+    throw new AssertionError("a sweep lists one range at a time");
+  }
+
+  @Override
   public List<Integer> pin(int policy, List<BodyName> bodies) throws ReplicaFault {
     request();
     whenAsked.run();

@@ -27,12 +27,6 @@ record LocalRows(ListingPages pages, BackendRequest like) {
                 + KnownName.PARAMETER
                 + "=true"
                 + (withFlags ? ListingPager.versionsAfter("") : ""));
-    if (!KnownName.TYPE.equals(page.headers().get("Content-Type"))) {
-      page.discard();
-      throw new Failure(
-          Failure.Kind.UNAVAILABLE,
-          "A storage server is too old for an import. Try again after its upgrade.");
-    }
     try {
       return List.of(
           Json.MAPPER.readValue(

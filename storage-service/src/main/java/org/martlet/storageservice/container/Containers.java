@@ -158,18 +158,15 @@ public final class Containers {
         caller, effect, part.isPresent() ? "GET" : "HEAD", query(part), new Headers(), newest);
   }
 
-  /// The same as [S3Rows]. A server of an earlier release sends JSON, with current versions in
-  /// full: Swift lists these as links, without the fields of large objects and symlinks.
+  /// Lists the current objects of a container as [S3Rows].
   public Listing objectRows(Caller caller, ObjectPath path, ListingPart part)
       throws InterruptedException {
-    Headers inFull =
-        Headers.of(BackendHeaders.NO_VERSION_LINKS, "true", BackendHeaders.ROW_FORM, S3Rows.TYPE);
+    Headers form = Headers.of(BackendHeaders.ROW_FORM, S3Rows.TYPE);
     return read(
-        caller, Effect.listing(Action.LIST_BUCKET, path, part), "GET", part.query(), inFull, false);
+        caller, Effect.listing(Action.LIST_BUCKET, path, part), "GET", part.query(), form, false);
   }
 
-  /// A listing in JSON whose rows also say when their content was written, unless the server is of
-  /// an earlier release.
+  /// A listing in JSON whose rows also say when their content was written.
   public Listing detailed(Caller caller, ObjectPath path, ListingPart part, boolean newest)
       throws InterruptedException {
     Effect effect = Effect.listing(Action.LIST_BUCKET, path, part);
@@ -190,7 +187,7 @@ public final class Containers {
     return versions(caller, path, part, after, new Headers());
   }
 
-  /// The same as [S3Rows], except from a server of an earlier release.
+  /// Lists all versions in a container as [S3Rows].
   public Listing versionRows(Caller caller, ObjectPath path, ListingPart part, String after)
       throws InterruptedException {
     return versions(caller, path, part, after, Headers.of(BackendHeaders.ROW_FORM, S3Rows.TYPE));
@@ -216,14 +213,7 @@ public final class Containers {
     String query = part.query() + ListingPager.versionsAfter(after);
     Effect effect = Effect.listing(Action.LIST_BUCKET_VERSIONS, path, part);
     form.set(BackendHeaders.FOREIGN_IDS, "true");
-    Listing listing = read(caller, effect, "GET", query, form, false);
-    if (part.reverse() && !listing.facts().contains(BackendHeaders.REVERSED)) {
-      listing.rows().close();
-      throw new Failure(
-          Failure.Kind.UNAVAILABLE,
-          "A storage server is too old to list versions in reverse. Try again after its upgrade.");
-    }
-    return listing;
+    return read(caller, effect, "GET", query, form, false);
   }
 
   private Listing read(

@@ -179,10 +179,6 @@ public sealed class Failure extends RuntimeException
       case RIVAL -> new Failure(Plain.RIVAL);
       case UNAVAILABLE -> unavailable("the primaries have not agreed", refusal);
       case FULL -> full();
-
-      case OLD_SERVERS ->
-          new Failure(
-              Kind.UNAVAILABLE, "Object Lock needs storage servers that are all of this release.");
     };
   }
 

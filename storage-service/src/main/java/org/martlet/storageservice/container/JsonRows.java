@@ -5,19 +5,14 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
-import org.martlet.common.http.Conditions;
 import org.martlet.common.protocol.ListedRow;
 import org.martlet.common.protocol.ListedRows;
-import org.martlet.common.protocol.S3Etags;
 import org.martlet.common.protocol.S3Row;
 
-/// Reads a listing in JSON as a stream: that of an account, or of a container on a server of an
-/// earlier release.
+/// Reads the listing of an account, which is in JSON, as a stream of S3's rows.
 final class JsonRows {
-  private static final String DELETION = "application/x-deleted;swift_versions_deleted=1";
 
   private JsonRows() {}
 
@@ -33,15 +28,8 @@ final class JsonRows {
   }
 
   private static S3Row shown(ListedRow row) {
-    return new S3Row(
-        row.name(),
-        false,
-        row.symlinkBytes().orElse(row.size()),
-        etag(row),
-        secondsRoundedUp(row.created().orElse(row.lastModified().orElse(""))),
-        row.versionId().orElse(""),
-        row.isLatest().orElse(false),
-        row.versionId().isPresent() && row.type().equals(DELETION));
+    long created = secondsRoundedUp(row.created().orElse(""));
+    return new S3Row(row.name(), false, row.size(), "", created, "", false, false);
   }
 
   /// By the places of its digits: `LocalDateTime.parse` would take most of a row's time.
@@ -58,19 +46,5 @@ final class JsonRows {
     } catch (IndexOutOfBoundsException | NumberFormatException e) {
       throw new DateTimeException("a row has no time", e);
     }
-  }
-
-  /// The ETag that a GET of the object would show: a large object has its own, and a link shows its
-  /// target's, if the row names it.
-  private static String etag(ListedRow row) {
-    String large = bare(row.s3Etag().or(row::sloEtag));
-    boolean isLink = row.isLink() && !row.versionSymlink().orElse(false);
-    return '"' + S3Etags.of(bare(row.hash()), large, bare(row.symlinkEtag()), isLink) + '"';
-  }
-
-  private static String bare(Optional<String> listed) {
-    String etag = listed.orElse("");
-    int end = etag.indexOf(';');
-    return Conditions.unquoted(end < 0 ? etag : etag.substring(0, end));
   }
 }

@@ -43,12 +43,6 @@ public record Listing(Headers facts, Body rows) {
   }
 
   public List<RowClocks> clocks() {
-    if (!RowClocks.TYPE.equals(facts.get("Content-Type"))) {
-      rows.close();
-      throw new Failure(
-          Failure.Kind.UNAVAILABLE,
-          "A storage server is too old to list deleted rows. Try again after its upgrade.");
-    }
     try {
       return List.of(
           Json.MAPPER.readValue(new BlockingBody(rows).readAll(MAX_PAGE), RowClocks[].class));

@@ -80,7 +80,7 @@ public final class KeepingStore implements BodyStore {
     try {
       at = writer.put(target, put.get(), Optional.empty(), round -> round.send(new byte[0]));
     } catch (Failure refused) {
-      // Devices have another body by now, or run an earlier release.
+      // Devices have another body by now.
       return Optional.empty();
     }
     if (!isInPlace(target, object, found.head())) {

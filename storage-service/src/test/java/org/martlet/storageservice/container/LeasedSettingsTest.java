@@ -79,9 +79,9 @@ class LeasedSettingsTest {
   }
 
   @Test
-  void aChangeWaitsAWholeTermForServersThatGrantNoLeases() {
-    x.isOld = true;
-    y.isOld = true;
+  void aChangeWaitsAWholeTermUnlessAMajorityTellsOfItsLeases() {
+    x.omitsWait = true;
+    y.omitsWait = true;
     a.change("POST", 20, ACL, "second");
     assertThat(a.servers.waited()).isEqualTo(Leases.TERM);
   }
@@ -267,21 +267,6 @@ class LeasedSettingsTest {
     reach(x);
     assertThat(a.delete(20)).isEqualTo(503);
     assertThat(x.exists()).isTrue();
-  }
-
-  @Test
-  void whatServersOfAnEarlierReleaseRefuseToDeleteIsPutBack() throws Exception {
-    y.isOld = true;
-    z.isOld = true;
-    replicas.meanwhile =
-        () -> {
-          if (!x.exists()) {
-            List.of(y, z).forEach(replica -> replica.row("late", true));
-          }
-        };
-    assertThat(a.delete(20)).isEqualTo(409);
-    replicas.all.forEach(replica -> replica.replicateFrom(x));
-    assertThat(b.info().readAcl()).isEqualTo("first");
   }
 
   @Test

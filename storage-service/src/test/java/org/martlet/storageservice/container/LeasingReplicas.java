@@ -40,7 +40,7 @@ final class LeasingReplicas implements ListingReplicas {
   final class Replica {
     final String name;
     long rows;
-    boolean isOld;
+    boolean omitsWait;
     Standing standing = Standing.VOTER;
 
     /// Whether each object is live; a deletion is never undone.
@@ -98,9 +98,8 @@ final class LeasingReplicas implements ListingReplicas {
       Response response =
           Set.of("HEAD", "GET").contains(ask.method()) ? head(ask.headers()) : change(ask);
       standing.write(response.headers());
-      if (isOld) {
-        List.of(BackendHeaders.LEASE_WAIT, BackendHeaders.CLOCKS, BackendHeaders.ROWS_WEIGHT)
-            .forEach(response.headers()::remove);
+      if (omitsWait) {
+        response.headers().remove(BackendHeaders.LEASE_WAIT);
       }
       return response;
     }
@@ -147,9 +146,6 @@ final class LeasingReplicas implements ListingReplicas {
         return Response.empty(404);
       }
       if (ask.method().equals("DELETE")) {
-        if (isOld && objects.containsValue(true)) {
-          return Response.empty(409);
-        }
         deleted = Timestamp.max(deleted, at);
         entries.replaceAll((key, value) -> LATER.apply(value, new Value(at, "")));
       } else if (!ask.headers().contains(BackendHeaders.NO_TIMESTAMP_UPDATE)) {

@@ -3,10 +3,11 @@ package org.martlet.containerserver.listing.row;
 import org.martlet.common.protocol.ListingRow;
 
 /// The row of an object from a multipart upload counts with the size of the whole object, because
-/// no other row of the account has its parts. Older proxies gave it the size of its manifest.
+/// no other row of the account has its parts. Rows that earlier releases have stored have the size
+/// of the manifest.
 ///
 /// At equal clocks the larger size wins a merge. So a corrected row replaces the old one on every
-/// replica, whichever release the replica runs.
+/// replica.
 public final class MultipartRows {
   /// Only the ETags of such rows have this parameter, and those of links to them, which are empty.
   private static final String MARK = "; s3_etag=";

@@ -1,7 +1,6 @@
 package org.martlet.containerserver.server.report;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.protocol.Consistency;
@@ -12,30 +11,21 @@ import org.martlet.containerserver.listing.row.ListingInfo;
 
 /// Decides about live rows in a container whose deletion is final.
 ///
-/// Such a row belongs to a write that lost against the deletion, and its proxy takes it back. But a
-/// write may also have been acknowledged without its row: under `available`, and by servers of an
-/// earlier release. Where that is possible, a row that stays brings the container back.
+/// Such a row belongs to a write that lost against the deletion, and its proxy takes it back. But
+/// under `available`, a write may also have been acknowledged without its row. There, a row
+/// that stays brings the container back.
 ///
 /// - Threads: any.
 public final class LateRows {
   /// How long a proxy has to take a write back.
   static final Duration GRACE = Duration.ofSeconds(10);
 
-  /// How long after their last batch servers of an earlier release count as present.
-  private static final Duration MIXED = Duration.ofHours(1);
-
   private final StoragePolicies policies;
   private final InstantSource clock;
-  private volatile Instant mixedUntil = Instant.MIN;
 
   public LateRows(StoragePolicies policies, InstantSource clock) {
     this.policies = policies;
     this.clock = clock;
-  }
-
-  /// Notes rows from a server of an earlier release.
-  public void unchecked() {
-    mixedUntil = clock.instant().plus(MIXED);
   }
 
   /// Whether the container is deleted although it has rows that may have been acknowledged.
@@ -46,8 +36,7 @@ public final class LateRows {
     }
     return isAvailable(info.policy())
         || state.totals().byPolicy().entrySet().stream()
-            .anyMatch(of -> of.getValue().rows() > 0 && isAvailable(of.getKey()))
-        || clock.instant().isBefore(mixedUntil);
+            .anyMatch(of -> of.getValue().rows() > 0 && isAvailable(of.getKey()));
   }
 
   private boolean isAvailable(int policy) {

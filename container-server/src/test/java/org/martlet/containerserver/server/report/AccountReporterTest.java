@@ -325,12 +325,6 @@ class AccountReporterTest {
   }
 
   @Test
-  void soDoesARowWhileServersOfAnEarlierReleaseWrite() throws Exception {
-    late.unchecked();
-    assertThat(existsAfterAPass(deletedWithARow("c", 0), LateRows.GRACE)).isTrue();
-  }
-
-  @Test
   void aDeviceThatClosesDuringAPassIsNoFault() throws Exception {
     for (int i = 0; i < 3; i++) {
       create("c" + i);

@@ -60,16 +60,10 @@ public final class FragmentHandler {
       ServerRequest server, Device device, String what, ReplicationHandler.PolicyCheck policies) {
     try {
       return route(server, device, server.request().method() + " " + what, policies)
-          .exceptionally(FragmentHandler::refusal);
+          .exceptionally(Answers::of);
     } catch (Refused refused) {
-      return CompletableFuture.completedFuture(refusal(refused));
+      return CompletableFuture.completedFuture(Answers.of(refused));
     }
-  }
-
-  private static Response refusal(Throwable failure) {
-    Response response = Answers.of(failure);
-    response.headers().set(BackendHeaders.FRAGMENTS, "true");
-    return response;
   }
 
   private CompletableFuture<Response> route(

@@ -182,9 +182,6 @@ final class ClaimHandler {
   /// The headers that a condition depends on: an ETag only if there is a body.
   private Headers told(ChangeCall call, Optional<ObjectRecord> there, Timestamp data) {
     Headers headers = Headers.of(BackendHeaders.DATA_TIMESTAMP, data.internal());
-    if (primaries.isNewcomer(call.key().policy(), call.key().hash(), call.device())) {
-      headers.set(BackendHeaders.NEWCOMER, "true");
-    }
     there.ifPresent(
         record -> {
           headers.set(BackendHeaders.OBJECT_VERSION, VersionKeys.version(record.key()).toString());

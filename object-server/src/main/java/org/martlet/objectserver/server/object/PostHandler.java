@@ -106,8 +106,8 @@ final class PostHandler {
     return call.submit(Guard.NONE, change);
   }
 
-  /// Whether clear metadata would replace that of an encrypted object, as from a proxy that does
-  /// not know encryption. A move between policies, which updates no listing, copies what is stored.
+  /// Whether clear metadata would replace that of an encrypted object, which its sender has not
+  /// seen as encrypted. A move between policies, which updates no listing, copies what is stored.
   private static boolean unseals(ChangeCall call, Post post, StoredObject object) {
     return object.record().state().data().headers().get(Attributes.CRYPTO) != null
         && !post.attributes().contains(Attributes.CRYPTO_META)

@@ -34,8 +34,7 @@ record PutRequest(
       throw new Refused(400, "No content type");
     }
     if (LedgerMark.isForeign(put.attributes(), call.path(), call.key().policy())) {
-      throw new Refused(
-          400, "The ledger of this multipart upload does not know the object: upgrade the proxy");
+      throw new Refused(400, "The ledger of this multipart upload belongs to another object");
     }
     long declared = call.object().server().declaredLength();
     ObjectHeaders kept = ObjectHeaders.ofPut(put.attributes(), new Headers());

@@ -147,12 +147,8 @@ public final class ReadHandler {
       }
       Headers headers = headersIfShown(call, record, now);
       headers.set(BackendHeaders.CRC32C, HexFormat.of().toHexDigits(object.crc32c()));
-      boolean isCoded = state.data().isCoded();
-      if (isCoded && !BackendFields.isTrue(call.headers(), BackendHeaders.KNOWS_FRAGMENTS)) {
-        throw new Refused(501, "The body is in fragments. Upgrade the server that reads it.");
-      }
       int status = status(call, state);
-      if (status != 200 || isCoded) {
+      if (status != 200 || state.data().isCoded()) {
         return Response.empty(status, headers);
       }
       RangeSelection selection = selection(call, state);
@@ -181,8 +177,7 @@ public final class ReadHandler {
     throw Answers.notFound(headers);
   }
 
-  /// @throws Refused 404 if clients see no object; 501 if the reader would misunderstand it; 503
-  ///     if the attributes are lost
+  /// @throws Refused 404 if clients see no object; 503 if the attributes are lost
   private static Headers headersIfShown(ObjectCall call, ObjectRecord record, Timestamp now)
       throws StoreFault {
     ObjectState state = record.state();
@@ -204,11 +199,6 @@ public final class ReadHandler {
       }
       Fences.mark(call, clocks.data(), told);
       throw Answers.notFound(told);
-    }
-    if (!call.headers().contains(BackendHeaders.KNOWS_ENCRYPTION)
-        && (isEncrypted(state) || state.metadata().headers().get(Attributes.CRYPTO_META) != null)) {
-      // Earlier releases take a 4xx for "no such manifest", and other 5xx for a faulty device.
-      throw new Refused(501, "The object is encrypted. Upgrade the server that reads it.");
     }
     Headers headers = headers(record).add(BackendHeaders.STATE, digest);
     clocks.loss().ifPresent(any -> Standing.FILLING.write(headers));

@@ -29,9 +29,9 @@ public final class PassHandler {
     this.clock = clock;
   }
 
-  /// @param policy the storage policy of the pass; empty if an older replicator does not say it
+  /// @param policy the storage policy of the pass
   /// @param whole the storage policy in which the device has what all others have; empty for none
-  CompletableFuture<Response> inTouch(Device device, OptionalInt policy, OptionalInt whole) {
+  CompletableFuture<Response> inTouch(Device device, int policy, OptionalInt whole) {
     return device.lane().call(() -> note(device, policy, whole));
   }
 
@@ -58,7 +58,7 @@ public final class PassHandler {
             });
   }
 
-  private Response note(Device device, OptionalInt policy, OptionalInt whole) throws StoreFault {
+  private Response note(Device device, int policy, OptionalInt whole) throws StoreFault {
     Instant now = WitnessedClock.latest(clock);
     Optional<Instant> last = device.store().lastPass();
     if (last.isPresent() && rule.isStale(last.get(), clock)) {
@@ -74,7 +74,7 @@ public final class PassHandler {
     if (whole.isPresent()) {
       device.store().caughtUp(whole.getAsInt(), now);
     }
-    boolean knowsAll = policy.isPresent() && device.store().knowsAll(policy.getAsInt());
+    boolean knowsAll = device.store().knowsAll(policy);
     return Response.empty(
         204, knowsAll ? Headers.of(BackendHeaders.KNOWS_ALL, "true") : new Headers());
   }

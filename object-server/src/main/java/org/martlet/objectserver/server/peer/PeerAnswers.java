@@ -4,7 +4,6 @@ import java.util.List;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
 import org.martlet.common.http.Response;
-import org.martlet.common.protocol.Reserves;
 import org.martlet.common.replication.MergeResult;
 
 /// Answers in the forms of `org.martlet.common.replication`.
@@ -24,11 +23,7 @@ public final class PeerAnswers {
   }
 
   static Response merged(List<MergeResult> results) {
-    Headers headers = binary();
-    if (MergeResult.isOnlyFull(results)) {
-      Reserves.markFull(headers);
-    }
-    return of(headers, MergeResult.encode(results));
+    return of(MergeResult.encode(results));
   }
 
   static Response of(Headers headers, byte[] content) {

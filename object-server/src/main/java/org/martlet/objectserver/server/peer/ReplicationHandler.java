@@ -83,7 +83,9 @@ public final class ReplicationHandler {
       case "GET expiring" -> expiring.list(device, query);
       case "POST in-touch" ->
           passes.inTouch(
-              device, policy(query, "policy", policies), policy(query, "whole", policies));
+              device,
+              policy(query, "policy", policies).orElse(0),
+              policy(query, "whole", policies));
       case "GET queue" -> queue.list(device, query);
       case "POST queue" -> queue.take(device, request.body());
       case "POST queued" -> queue.compare(device, request.body());

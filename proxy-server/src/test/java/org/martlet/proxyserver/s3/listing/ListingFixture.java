@@ -1,5 +1,6 @@
 package org.martlet.proxyserver.s3.listing;
 
+import com.google.common.primitives.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -9,6 +10,8 @@ import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.common.model.ClusterSecret;
 import org.martlet.common.model.ObjectPath;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
@@ -49,8 +52,14 @@ final class ListingFixture {
   }
 
   /// The next answer about the bucket.
-  ListingFixture rows(String json) {
-    servers.answer("GET", "/AUTH_a/b", 200, json);
+  ListingFixture rows(S3Row... rows) {
+    return page(
+        rows.length == 0 ? S3Rows.end() : Bytes.concat(S3Rows.group(List.of(rows)), S3Rows.end()));
+  }
+
+  /// The next answer about the bucket, byte by byte.
+  ListingFixture page(byte[] bytes) {
+    servers.answer("GET", "/AUTH_a/b", 200, bytes, "Content-Type", S3Rows.TYPE);
     return this;
   }
 

@@ -3,12 +3,16 @@ package org.martlet.proxyserver.s3.listing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.proxyserver.s3.error.ErrorCode;
 import org.martlet.proxyserver.s3.error.S3Exception;
 import org.martlet.storageservice.container.Failure;
@@ -19,16 +23,15 @@ class ListingsTest {
   private static final String SPACE = " xmlns=\"http://s3.amazonaws.com/doc/2006-03-01/\">";
   private static final String OWNER =
       "<Owner><ID>AUTH_a</ID><DisplayName>Ann &amp; Co</DisplayName></Owner>";
-  private static final String A =
-      "{\"name\":\"a +\\u0001/é\",\"bytes\":12,\"hash\":\"0cc1\",\"content_type\":\"text/plain\","
-          + "\"last_modified\":\"2026-12-18T01:02:59.000010\"}";
-  private static final String FOLDER = "{\"subdir\":\"b b/\"}";
+  private static final S3Row A = object("a +\u0001/é");
+  private static final long VERSION_TIME = Instant.parse("2026-12-18T01:02:03Z").getEpochSecond();
+  private static final S3Row FOLDER = S3Row.prefix("b b/");
 
   private final ListingFixture fixture = new ListingFixture(10_000);
 
   @Test
   void theFirstVersionTellsOfOwnersAndItsNextMarkerMayBeAPrefix() throws Exception {
-    fixture.rows("[" + A + "," + FOLDER + "," + A + "]");
+    fixture.rows(A, FOLDER, A);
     assertThat(fixture.objects("delimiter=/&max-keys=2&prefix=&marker=A%26"))
         .isEqualTo(
             HEAD
@@ -49,7 +52,7 @@ class ListingsTest {
 
   @Test
   void anEmptyStartOrPrefixComesBackIfItWasSent() throws Exception {
-    fixture.rows("[]").rows("[]");
+    fixture.rows().rows();
     assertThat(fixture.objects("list-type=2&start-after=")).contains("<StartAfter></StartAfter>");
     assertThat(fixture.objects("list-type=2")).doesNotContain("StartAfter");
     assertThat(fixture.buckets("prefix=")).contains("<Prefix></Prefix>");
@@ -57,7 +60,7 @@ class ListingsTest {
 
   @Test
   void theSecondVersionEncodesNamesButNotTokens() throws Exception {
-    fixture.rows("[" + A + "," + FOLDER + "," + A + "]").rows("[" + A + "]");
+    fixture.rows(A, FOLDER, A).rows(A);
     String query = "list-type=2&encoding-type=url&delimiter=/&prefix=&start-after=%2B%20";
     String first = fixture.objects(query + "&max-keys=2");
     String token = between(first, "NextContinuationToken");
@@ -83,24 +86,14 @@ class ListingsTest {
 
   @Test
   void anEmptyTokenIsSentBack() throws Exception {
-    fixture.rows("[]");
+    fixture.rows();
     assertThat(fixture.objects("list-type=2&continuation-token="))
         .contains("<ContinuationToken></ContinuationToken>");
   }
 
   @Test
   void versionsAndDeleteMarkersStandInTheirOrder() throws Exception {
-    String marker =
-        "{\"name\":\"k\",\"bytes\":0,\"hash\":\"d41d\","
-            + "\"content_type\":\"application/x-deleted;swift_versions_deleted=1\","
-            + "\"last_modified\":\"2026-12-18T01:02:03.000000\",\"version_id\":\"0000000005.00000\","
-            + "\"is_latest\":true}";
-    String version =
-        marker
-            .replace("x-deleted;swift_versions_deleted=1", "pdf")
-            .replace("0000000005.00000", "null")
-            .replace("true", "false");
-    fixture.rows("[" + marker + "," + version + "," + marker.replace("05.", "03.") + "]");
+    fixture.rows(marker("0000000005.00000"), version("k", false), marker("0000000003.00000"));
     assertThat(
             fixture.versions("versions&max-keys=2&key-marker=j&version-id-marker=0000000009.00000"))
         .isEqualTo(
@@ -126,11 +119,8 @@ class ListingsTest {
 
   @Test
   void theMarkerAfterTheVersionNullTellsItsPlace() throws Exception {
-    String latest = A.replace("}", ",\"version_id\":\"null\",\"is_latest\":true}");
-    String other = latest.replace("a +", "b");
-    fixture
-        .rows("[" + latest + "," + other + "]")
-        .rows("[" + latest.replace("true", "false") + "," + other + "]");
+    S3Row other = version("b", true);
+    fixture.rows(version("a", true), other).rows(version("a", false), other);
     assertThat(between(fixture.versions("max-keys=1"), "NextVersionIdMarker")).isEqualTo("null");
     assertThat(between(fixture.versions("max-keys=1"), "NextVersionIdMarker"))
         .isEqualTo("0000000000.00000_0000000000000001");
@@ -177,24 +167,6 @@ class ListingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "\"hash\":\"1\" | \"1\"",
-        "\"hash\":\"1; unknown=2\" | \"1\"",
-        "\"hash\":\"1\",\"s3_etag\":\"\\\"2-3\\\"\" | \"2-3\"",
-        "\"hash\":\"1\",\"slo_etag\":\"\\\"2\\\"\" | \"2\"",
-        "\"hash\":\"1\",\"symlink_etag\":\"2\" | \"2\"",
-        "\"hash\":\"1\",\"symlink_etag\":\"2\",\"slo_etag\":\"\\\"3\\\"\" | \"3\"",
-        "\"hash\":\"1\",\"symlink_path\":\"/v1/a/c/o\",\"version_symlink\":true | \"1\"",
-      })
-  void theEtagIsWhatReadingTheObjectTells(String fields, String etag) throws Exception {
-    fixture.rows("[{\"name\":\"k\",\"last_modified\":\"2026-12-18T01:02:03\"," + fields + "}]");
-    assertThat(fixture.objects("")).contains("<ETag>" + etag.replace("\"", "&quot;") + "</ETag>");
-  }
-
-  @ParameterizedTest
   @ValueSource(
       strings = {
         "max-keys=-1",
@@ -211,7 +183,7 @@ class ListingsTest {
       })
   void whatIsNotValidIsRefused(String query) {
     String name = query.replaceFirst(".*?([a-z-]+)=[^&]*$", "$1");
-    assertThatThrownBy(() -> fixture.rows("[]").objects(query))
+    assertThatThrownBy(() -> fixture.rows().objects(query))
         .isInstanceOfSatisfying(
             S3Exception.class,
             refusal -> {
@@ -229,7 +201,7 @@ class ListingsTest {
         "key-marker=k&max-keys=x",
       })
   void aVersionToGoOnFromMustBeOne(String query) {
-    assertThatThrownBy(() -> fixture.rows("[]").versions(query))
+    assertThatThrownBy(() -> fixture.rows().versions(query))
         .isInstanceOfSatisfying(
             S3Exception.class,
             refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT));
@@ -237,7 +209,7 @@ class ListingsTest {
 
   @Test
   void aTokenIsGoodOnlyForWhatItWasMadeOf() throws Exception {
-    String bucket = "{\"name\":\"b\",\"last_modified\":\"2026-12-31T23:59:59.900000\"}";
+    String bucket = "{\"name\":\"b\",\"created\":\"2026-12-31T23:59:59.900000\"}";
     fixture.servers.answer("GET", "/AUTH_a", 200, "[" + bucket + "," + bucket + "]");
     String token = between(fixture.buckets("max-buckets=1"), "ContinuationToken");
     assertThatThrownBy(() -> fixture.objects("list-type=2&continuation-token=" + token))
@@ -261,9 +233,7 @@ class ListingsTest {
   @Test
   void whatServersDoNotListAtOnceIsAskedForInPieces() throws Exception {
     ListingFixture small = new ListingFixture(2);
-    String row = "{\"name\":\"%s\",\"hash\":\"\",\"last_modified\":\"2026-12-31T23:59:59\"}";
-    small.rows("[" + row.formatted("a") + "," + row.formatted("b") + "]");
-    small.rows("[" + row.formatted("c") + "]");
+    small.rows(object("a"), object("b")).rows(object("c"));
     assertThat(small.objects("max-keys=3")).contains("<IsTruncated>false<", "<Key>c<");
     assertThat(small.servers.asked.stream().map(ask -> ask.query()))
         .containsExactly("format=json&limit=2", "format=json&limit=2&marker=b");
@@ -271,9 +241,22 @@ class ListingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "{}", "[", "[{\"name\":1}]", "[{\"name\":\"a\"}]", "[{\"name\":\"a"})
-  void aListingThatIsNoneOrBreaksOffIsNeverTakenForAShortOne(String broken) {
-    fixture.rows(broken);
-    assertThatThrownBy(() -> fixture.objects(""))
+  void anAccountsListingThatIsNoneOrBreaksOffIsNeverTakenForAShortOne(String broken) {
+    fixture.servers.answer("GET", "/AUTH_a", 200, broken);
+    assertUnavailable(() -> fixture.buckets(""));
+  }
+
+  @Test
+  void aBucketsListingThatBreaksOffIsNeverTakenForAShortOne() {
+    byte[] group = S3Rows.group(List.of(A, FOLDER));
+    for (int length = 0; length < group.length + S3Rows.end().length; length++) {
+      ListingFixture cut = new ListingFixture(10_000).page(Arrays.copyOf(group, length));
+      assertUnavailable(() -> cut.objects(""));
+    }
+  }
+
+  private static void assertUnavailable(ThrowingCallable listing) {
+    assertThatThrownBy(listing)
         .isInstanceOfSatisfying(
             Failure.class,
             failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.UNAVAILABLE));
@@ -281,14 +264,26 @@ class ListingsTest {
 
   @Test
   void memoryIsGivenBackWhenAnAnswerWasRead() throws Exception {
-    String rows =
-        IntStream.range(0, 1000).mapToObj(i -> A).collect(Collectors.joining(",", "[", "]"));
+    S3Row[] rows = Collections.nCopies(1000, A).toArray(S3Row[]::new);
     for (int i = 0; i < 300; i++) {
       fixture.rows(rows);
     }
     for (int i = 0; i < 300; i++) {
       assertThat(fixture.objects("")).contains("<IsTruncated>false<");
     }
+  }
+
+  private static S3Row object(String name) {
+    long modified = Instant.parse("2026-12-18T01:03:00Z").getEpochSecond();
+    return new S3Row(name, false, 12, "\"0cc1\"", modified, "", false, false);
+  }
+
+  private static S3Row version(String name, boolean isLatest) {
+    return new S3Row(name, false, 0, "\"d41d\"", VERSION_TIME, "null", isLatest, false);
+  }
+
+  private static S3Row marker(String id) {
+    return new S3Row("k", false, 0, "", VERSION_TIME, id, true, true);
   }
 
   private static String between(String document, String element) {

@@ -15,7 +15,6 @@ import org.martlet.common.model.Timestamp;
 import org.martlet.common.peer.DeviceCalls;
 import org.martlet.common.peer.ReplicaFault;
 import org.martlet.common.protocol.BackendHeaders;
-import org.martlet.common.protocol.Reserves;
 import org.martlet.common.protocol.Standing;
 import org.martlet.common.replication.ForgetItem;
 import org.martlet.common.replication.FrameHead;
@@ -111,7 +110,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
 
   private String recordsPath(RecordRange range, int limit) {
     RecordName until = range.until();
-    // A server without versions only looks at the hashes, and has only the objects' own records.
+    // The last hash alone ends a range that stops before an object's own record.
     String end = until == null || until.isOwn() ? "" : "&until=" + until;
     return path(
             "/replication/records",
@@ -186,8 +185,7 @@ public final class HttpObjectReplica extends HttpReplica implements ObjectReplic
   }
 
   private static List<MergeResult> results(DeviceCalls.Answer answer, int expected) {
-    List<MergeResult> results =
-        MergeResult.decode(answer.body(), Reserves.isFull(answer.headers()));
+    List<MergeResult> results = MergeResult.decode(answer.body());
     if (results.size() != expected) {
       throw new IllegalArgumentException(results.size() + " results for " + expected + " records");
     }

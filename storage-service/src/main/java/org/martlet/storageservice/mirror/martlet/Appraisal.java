@@ -51,26 +51,16 @@ record Appraisal(
           : plan.receipt();
     }
     ObjectHead current = records.lookForCopy(Optional.empty());
-    return verdict(current).with(shown(current));
+    // A version that is not here has a finding of its own.
+    boolean isSame = showsSame(current) || !Sighting.exists(head);
+    return (isSame ? Receipt.SAME : Receipt.CHANGED).with(shown(current));
   }
 
-  /// All that a source of an earlier release understands.
-  private Receipt verdict(ObjectHead current) {
-    boolean isSame =
-        current.isLive() ? current.version().equals(version()) : offer.state().content().isEmpty();
-    // A version that is not here has a finding of its own.
-    if (isSame || !Sighting.exists(head)) {
-      return Receipt.SAME;
-    }
-    boolean isBehind =
-        offer
-            .chosenAt()
-            .isAfter(Timestamp.max(VersionState.placeOf(current), current.madeCurrent()));
-    return new Receipt(
-        isBehind ? Receipt.Kind.CHANGED : Receipt.Kind.AHEAD,
-        current.isLive()
-            ? "Another version is current at the destination."
-            : "A delete marker hides it at the destination.");
+  /// Whether clients get the same here as at the source, where the offered version is current.
+  private boolean showsSame(ObjectHead current) {
+    return current.isLive()
+        ? current.version().equals(version())
+        : offer.state().content().isEmpty();
   }
 
   Shown shown(ObjectHead current) throws InterruptedException {

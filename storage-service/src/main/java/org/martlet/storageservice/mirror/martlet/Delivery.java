@@ -137,9 +137,10 @@ final class Delivery {
     Receipt receipt = here.askForCurrent(channel, subject, terms);
     Shown there = receipt.shown().orElse(null);
     if (there == null) {
-      return guard.isPresent() && receipt.kind() == Receipt.Kind.AHEAD
-          ? Sent.refused(receipt.text() + " Upgrade it, so that it follows a removal.")
-          : Sent.NOTHING;
+      if (receipt.kind() != Receipt.Kind.REFUSED) {
+        throw nonsense();
+      }
+      return Sent.NOTHING;
     }
     Divergence found = Divergence.of(here, there, subject.version(), coverage.uncovers());
     boolean isGone =
@@ -191,7 +192,7 @@ final class Delivery {
         receipt =
             new Receipt(
                 Receipt.Kind.REFUSED,
-                "It was removed at the destination, which takes no version back. Upgrade it, then resync.");
+                "It was removed at the destination, which has no free record to take it back. Write the object again.");
       }
     } catch (KeyFailure key) {
       if (key.reason() != KeyFailure.Reason.LOST) {
@@ -218,7 +219,8 @@ final class Delivery {
     return sent;
   }
 
-  /// Every release says that a removal would change nothing only if it lacks the version.
+  /// Whether the destination lacks a version, as when [Placement] has met too many tombstones. Only
+  /// then would a removal change nothing.
   private boolean isLacking(Offer offer) throws SourceFault, InterruptedException {
     VersionState state = offer.state();
     var removal =

@@ -82,12 +82,11 @@ record Inquiry(Sighting here, Channel channel) {
     Receipt receipt = here.askForCurrent(channel, subject, Offer.Terms.NONE);
     Shown there = receipt.shown().orElse(null);
     if (there == null) {
-      // An earlier release does not say what it shows. A refusal is the version's own finding.
-      return switch (receipt.kind()) {
-        case SAME, REFUSED -> Compared.EQUAL;
-        case AHEAD -> new Compared(Kind.CHANGED_THERE, receipt.text());
-        default -> different(receipt);
-      };
+      if (receipt.kind() != Receipt.Kind.REFUSED) {
+        throw Delivery.nonsense();
+      }
+      // A refusal is the version's own finding.
+      return Compared.EQUAL;
     }
     Divergence.Kind kind = Divergence.of(here, there, Optional.empty(), false).kind();
     if (kind == Divergence.Kind.NONE || there.offered() == VersionState.Kind.NONE) {

@@ -60,15 +60,7 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
   public void hold(
       Caller caller, ObjectPath bucket, Mirror mirror, Timestamp since, Optional<Upstream> upstream)
       throws SourceFault, InterruptedException {
-    try {
-      tell(caller, bucket, mirror, new Message.Hold(since, upstream));
-    } catch (SourceFault fault) {
-      if (upstream.isEmpty() || fault.kind() == SourceFault.Kind.UNAVAILABLE) {
-        throw fault;
-      }
-      // An earlier release knows no chains.
-      hold(caller, bucket, mirror, since, Optional.empty());
-    }
+    tell(caller, bucket, mirror, new Message.Hold(since, upstream));
   }
 
   @Override
@@ -113,7 +105,7 @@ public record MartletDestination(Receiver local, Peer.Directory peers) implement
           channel(caller, bucket, mirror)
               .ask(new Message.Versions(place.getLast(), Timestamp.parse(place.getFirst())));
     } catch (SourceFault fault) {
-      // So answers an earlier release.
+      // The destination refuses the key, or has no such bucket.
       if (fault.kind() == SourceFault.Kind.UNAVAILABLE) {
         throw fault;
       }

@@ -41,7 +41,7 @@ record Message(String mirror, String account, String bucket, Ask ask) {
   /// @param locks whether the source has Object Lock
   record Open(String bucketId, Timestamp begun, String expected, boolean locks) implements Ask {}
 
-  /// @param upstream only in a chain. Earlier releases do not understand it
+  /// @param upstream only in a chain
   record Hold(
       Timestamp since, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Upstream> upstream)
       implements Ask {}

@@ -9,7 +9,7 @@ import org.martlet.common.json.OrEmpty;
 ///
 /// @param text a reason, or the value that the kind or the message names
 /// @param shown for a question about the current version, and whenever a choice may have decided
-///     that. Earlier releases have none
+///     that
 /// @param listed for [Message.Versions]
 record Receipt(
     Kind kind,

@@ -69,9 +69,7 @@ public record Receiver(ReplicaStore store, Inflows inflows) {
     try {
       return Json.read(Json.FOR_REQUESTS.reader(), json, Message.class);
     } catch (JacksonException e) {
-      throw new Failure(
-          Failure.Kind.INVALID,
-          "The destination does not understand the message. If the source has a later release, upgrade it.");
+      throw new Failure(Failure.Kind.INVALID, "The destination does not understand the message.");
     }
   }
 

@@ -223,7 +223,7 @@ class WayBackTest {
   }
 
   @Test
-  void anEarlierReleaseThatTakesNoVersionBackIsNotInSync() throws Exception {
+  void aDestinationThatTakesNoVersionBackIsNotInSync() throws Exception {
     VersionId removed = first.put();
     VersionId changed = first.put();
     first.walk();
@@ -233,8 +233,7 @@ class WayBackTest {
     first.line =
         (ask, body) -> {
           String known = Json.text(first.message(ask)).replace(",\"revives\":true", "");
-          Receipt receipt = open.ask(Json.read(known.getBytes(UTF_8), Message.class).ask());
-          return new Receipt(receipt.kind(), receipt.text());
+          return open.ask(Json.read(known.getBytes(UTF_8), Message.class).ask());
         };
     first.resync();
     assertThat(first.refused).containsExactly(removed);
