@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.cli.status.JobsCommand;
-import org.martlet.cli.status.ReplicationCommand;
+import org.martlet.cli.status.RepairCommand;
 import org.martlet.common.json.Json;
 import org.martlet.common.runtime.Waiting;
 import picocli.CommandLine;
@@ -27,7 +27,7 @@ class StoredPausesIT extends NodeCase {
   }
 
   private String run(int exitCode, String... given) {
-    Object command = given[0].equals("jobs") ? new JobsCommand() : new ReplicationCommand();
+    Object command = given[0].equals("jobs") ? new JobsCommand() : new RepairCommand();
     String cluster = "--cluster=" + root.resolve("cluster.toml");
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text);
