@@ -9,8 +9,6 @@ import org.martlet.common.protocol.Refused;
 import org.martlet.common.runtime.DeviceLane;
 import org.martlet.objectserver.store.DeviceStatus;
 import org.martlet.objectserver.store.DeviceStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// A device, for requests.
 ///
@@ -31,7 +29,6 @@ public record Device(
     Gaps gaps,
     MergedChanges merged,
     Fragments fragments) {
-  private static final Logger LOG = LoggerFactory.getLogger(Device.class);
 
   /// All are lost when the device is closed.
   public record Fragments(BodyHolds holds, BodyPins pins, FragmentHints hints) {
