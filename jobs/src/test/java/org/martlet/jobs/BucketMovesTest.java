@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ import org.martlet.storageservice.object.ObjectAccess;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Changes of policy over a cluster in memory.
+@Tag("slow")
 class BucketMovesTest {
   private static final ObjectPath BUCKET = ObjectPath.container("a", "b");
   private static final ObjectPath OTHER = ObjectPath.container("z", "b");

@@ -35,7 +35,6 @@ public record DeviceIdentity(
   /// The format that this program writes. It reads all formats from 1 on.
   public static final int FORMAT_VERSION = 5;
 
-
   /// The directory on a device that may hold the home of its machine, or a copy of that.
   public static final String HOME = "martlet-home";
 

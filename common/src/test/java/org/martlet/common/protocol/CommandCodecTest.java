@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -304,6 +305,7 @@ class CommandCodecTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedHeadIsRefusedOrMeansAChangeThatCanBeSent() {
     Random random = new Random(1);
     Set<Class<?>> outcomes = new HashSet<>();

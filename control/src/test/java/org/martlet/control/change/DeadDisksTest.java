@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.erasure.Scheme;
@@ -25,6 +26,7 @@ import org.martlet.control.layout.Presence;
 import org.martlet.control.layout.Steps;
 
 /// The service of the machine `m1`, with the real planners and rollout.
+@Tag("slow")
 class DeadDisksTest {
 
   private static final Layout FOUR = SimulatedMachines.replicated(4, 3);

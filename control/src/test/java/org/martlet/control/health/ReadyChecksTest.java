@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class ReadyChecksTest {
     "5, 3, true",
     "5, 2, false"
   })
+  @Tag("slow")
   void onlyTheSmallerSideOfASplitIsIsolated(int all, int side, boolean serves) throws Exception {
     machines = new FakeMachines(directory, all == 3 ? THREE : FakeMachines.replicated(all));
     for (int other = side + 1; other <= all; other++) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.ring.Ring;
@@ -16,6 +17,7 @@ import org.martlet.control.health.Verdict.Answer;
 import org.martlet.control.layout.Layout;
 import org.martlet.control.operator.UserMistake;
 
+@Tag("slow")
 class StopCheckTest {
   private static final Layout THREE = FakeMachines.replicated(3);
   private static final Layout CODED = FakeMachines.coded(3);

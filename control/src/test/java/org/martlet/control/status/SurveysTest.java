@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,7 @@ class SurveysTest {
 
   @ParameterizedTest
   @ValueSource(ints = {6, 60})
+  @Tag("slow")
   void oneConsoleSurveysForAllWhetherTheyAreWatchedOrNot(int count) throws Exception {
     start(count);
     minute();

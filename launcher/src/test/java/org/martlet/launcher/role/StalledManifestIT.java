@@ -56,9 +56,7 @@ class StalledManifestIT extends ScanCase {
     ObjectPath records = UploadNames.uploads(path("films"));
     plant(
         ObjectPath.object(
-            records.account(),
-            records.container(),
-            path.object() + UploadNames.END_OF_KEY + id),
+            records.account(), records.container(), path.object() + UploadNames.END_OF_KEY + id),
         3,
         "",
         Attributes.DLO_MANIFEST,

@@ -37,6 +37,7 @@ class RestingClusterSimTest {
 
   @ParameterizedTest(name = "{0} disks")
   @ValueSource(ints = {3, 30})
+  @Tag("slow")
   void aRoundAsksEachServerOnceHoweverManyDisksItHas(int disks) {
     RestingCluster cluster = new RestingCluster(4, disks, 7);
     cluster.run(INTERVAL);
@@ -61,6 +62,7 @@ class RestingClusterSimTest {
   }
 
   @Test
+  @Tag("slow")
   void everyDeviceIsToldEachFiveMinutesThatItIsInTouchButNotAllAtOnce() {
     RestingCluster cluster = small();
     int holdings = 4 * 3 * 4;
@@ -71,6 +73,7 @@ class RestingClusterSimTest {
   }
 
   @Test
+  @Tag("slow")
   void devicesLookForOldTombstonesWithinAnHourButNotAllAtOnce() {
     RestingCluster cluster = small();
     int holdings = 4 * 3 * 4;
@@ -86,6 +89,7 @@ class RestingClusterSimTest {
 
   @ParameterizedTest(name = "with failing looks: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void aDifferenceThatNoHintNamesIsFoundWithinTheInterval(boolean failing) {
     RestingCluster cluster = small();
     cluster.refusesLooks = address -> failing && !address.endsWith(".0");
@@ -107,6 +111,7 @@ class RestingClusterSimTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyTheDevicesOfAServerWhoseLookFailsAreAskedOneByOne() {
     RestingCluster cluster = small();
     cluster.refusesLooks = address -> true;
@@ -121,6 +126,7 @@ class RestingClusterSimTest {
   }
 
   @Test
+  @Tag("slow")
   void aPassThatAnOperatorAsksForAsksEveryDeviceItself() {
     RestingCluster cluster = small();
     cluster.machines.getFirst().passNow();
@@ -133,6 +139,7 @@ class RestingClusterSimTest {
   /// Each reaches its copies one after the other, between the requests of a look.
   @ParameterizedTest(name = "{0} writes")
   @ValueSource(ints = {3, 30})
+  @Tag("slow")
   void writesThatAreOnTheirWayCostOnlyASecondLook(int writes) {
     RestingCluster cluster = small();
     List<RestingCluster.Copy> late = new ArrayList<>();
@@ -156,6 +163,7 @@ class RestingClusterSimTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeafIsNotListedForAWriteThatArrivesWhileItIsCompared() {
     RestingCluster cluster = small();
     List<RestingCluster.Copy> copies = cluster.copies(OBJECTS, 0);

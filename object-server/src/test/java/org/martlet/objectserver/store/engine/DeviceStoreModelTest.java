@@ -12,6 +12,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import org.martlet.common.disk.CrashChoice;
 import org.martlet.objectserver.store.Mutation;
@@ -19,6 +20,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 
 /// Whatever is done to a store, and however it is restarted in between, it answers and holds what
 /// the reference does.
+@Tag("slow")
 class DeviceStoreModelTest {
   /// An operation, or with `restart` set, what is done before it.
   record Step(Restart restart, Operation operation) {}

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.disk.SpaceMarks;
 import org.martlet.common.disk.SpaceUse;
@@ -32,6 +33,7 @@ import org.martlet.objectserver.store.Precondition;
 import org.martlet.objectserver.store.StoreFault;
 
 /// What a device still does when clients have filled it.
+@Tag("slow")
 class FullDeviceTest {
   private static final int CAPACITY = 4 << 20;
   private static final byte[] BODY = Samples.body(1, 20_000);

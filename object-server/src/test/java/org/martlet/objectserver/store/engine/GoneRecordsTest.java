@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.objectserver.store.MutationOutcome;
 
 /// Random objects are replaced by others without end, so compaction takes volumes in no order.
+@Tag("slow")
 class GoneRecordsTest {
   private static final int OBJECTS = 300;
   private static final int GONE_BYTES = 72;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.martlet.objectserver.store.OpenObject;
 import org.martlet.objectserver.store.StoreFault;
 
 /// What a device does differently if seeks are dear.
+@Tag("slow")
 class HardDiskTest {
   private static final int MIB = 1 << 20;
   private static final int PIECE = 128 << 10;

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class LossRecordTest {
   }
 
   @Test
+  @Tag("slow")
   void whicheverByteRotsOnlyASoundReplicaReplacesTheLoss() throws IOException {
     Path volume = machine.volumes().getLast();
     Set<String> forms = new HashSet<>();
@@ -116,6 +118,7 @@ class LossRecordTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1030, 1100})
+  @Tag("slow")
   void noPowerCutDuringTheStartForgetsWhatAShortVolumeHad(int length) throws IOException {
     try (DiskFile file = machine.disk.openForWrite(machine.volumes().getLast())) {
       file.truncate(length);

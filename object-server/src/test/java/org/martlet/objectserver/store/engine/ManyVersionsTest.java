@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.martlet.common.kv.CountedKeyValues;
 import org.martlet.common.model.Facet;
@@ -15,6 +16,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 
 /// An object with a hundred thousand versions: each request looks at what it is about, however
 /// many others there are.
+@Tag("slow")
 class ManyVersionsTest {
   private static final int MANY = 100_000;
   private static final int GROUP = 1_000;

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.martlet.objectserver.store.MutationOutcome;
 import org.martlet.objectserver.store.OpenObject;
 
 /// The space of deleted objects comes back, however little room compaction has.
+@Tag("slow")
 class SpaceReturnsTest {
   private static final int BODY_BYTES = 20_000;
 

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -263,6 +264,7 @@ class ListingsTest {
   }
 
   @Test
+  @Tag("slow")
   void memoryIsGivenBackWhenAnAnswerWasRead() throws Exception {
     S3Row[] rows = Collections.nCopies(1000, A).toArray(S3Row[]::new);
     for (int i = 0; i < 300; i++) {

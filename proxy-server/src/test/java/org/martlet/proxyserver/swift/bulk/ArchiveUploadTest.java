@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -386,6 +387,7 @@ class ArchiveUploadTest {
 
   /// Whatever the damage: an answer, and no file that is longer than its archive.
   @Test
+  @Tag("slow")
   void damagedArchivesAreAnswered() throws Exception {
     Random random = new Random(20_261_218);
     byte[] tar =
