@@ -356,7 +356,7 @@ class DiskFaultsProbeIT {
       first.initDevices(work.resolve("devices/d1"), work.resolve("devices/d2"));
       Path identity = work.resolve("devices/d2/device.json");
       Files.writeString(
-          identity, Files.readString(identity).replaceAll("\"format\" : 1", "\"format\" : 99"));
+          identity, Files.readString(identity).replaceAll("\"format\" : \\d+", "\"format\" : 99"));
       MartletProcess process = first.start();
       process.await(Pattern.compile("device d2 is not served: .* has format 99"));
       assertThat(put(first, "d1", "o", SMALL)).isEqualTo(201);
