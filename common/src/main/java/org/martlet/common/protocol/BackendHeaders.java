@@ -63,9 +63,6 @@ public final class BackendHeaders {
   /// In answers with a listing: the storage policy of its rows.
   public static final String RECORD_POLICY_INDEX = "X-Backend-Record-Storage-Policy-Index";
 
-  /// `true`: a listing shows current versions like other objects, not as links to themselves.
-  public static final String NO_VERSION_LINKS = "X-Backend-No-Version-Links";
-
   /// `true`: the reader of an object can verify its body itself.
   public static final String VERIFIES = "X-Backend-Verifies";
 

@@ -284,11 +284,10 @@ final class ContainerVerbs implements Verbs {
           state -> listed(call, state, policy),
           call);
     }
-    boolean links = !fields.isTrue(BackendHeaders.NO_VERSION_LINKS);
     var forSwift =
         format == ListingFormat.JSON && call.query().get("details") != null
-            ? ListingWriter.detailed(id.path(), links)
-            : ListingWriter.objects(format, id.path(), links);
+            ? ListingWriter.detailed(id.path())
+            : ListingWriter.objects(format, id.path());
     return listings.of(
         containers(call).list(id, query),
         isForS3 ? ListingWriter.s3(S3Views::current) : forSwift,

@@ -58,11 +58,10 @@ final class ListingWriter<R> {
     byte[] write(List<Listed<R>> entries);
   }
 
-  /// For a container's listing.
+  /// For a container's listing. JSON shows a current version as a link to it, as Swift does.
   ///
   /// @param path that of the container
-  /// @param links whether JSON shows a current version as a link to it, as Swift does
-  static ListingWriter<ListingRow> objects(ListingFormat format, ObjectPath path, boolean links) {
+  static ListingWriter<ListingRow> objects(ListingFormat format, ObjectPath path) {
     return switch (format) {
       case PLAIN ->
           new ListingWriter<>(
@@ -71,7 +70,7 @@ final class ListingWriter<R> {
           new ListingWriter<>(
               format.contentType(),
               "[",
-              page -> json(page, (out, row) -> writeListed(out, row, path, links)),
+              page -> json(page, (out, row) -> writeListed(out, row, path)),
               ",",
               "]");
       case XML, TEXT_XML ->
@@ -89,10 +88,10 @@ final class ListingWriter<R> {
 
   /// For a container's listing in JSON with the time of each object's content, which a POST does
   /// not move.
-  static ListingWriter<ListingRow> detailed(ObjectPath path, boolean links) {
+  static ListingWriter<ListingRow> detailed(ObjectPath path) {
     EntryWriter<ListingRow> entry =
         (out, row) -> {
-          writeListed(out, row, path, links);
+          writeListed(out, row, path);
           out.writeStringProperty("written", IsoTime.of(row.data()));
         };
     return new ListingWriter<>(
@@ -260,9 +259,9 @@ final class ListingWriter<R> {
   }
 
   private static void writeListed(
-      JsonGenerator out, ListingRow row, ObjectPath path, boolean links) {
+      JsonGenerator out, ListingRow row, ObjectPath path) {
     Timestamp moment = row.version().moment();
-    boolean isLink = links && !moment.equals(Timestamp.ZERO);
+    boolean isLink = !moment.equals(Timestamp.ZERO);
     writeObject(out, row, path.account(), !isLink);
     if (!isLink) {
       return;

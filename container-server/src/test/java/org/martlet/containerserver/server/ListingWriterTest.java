@@ -26,7 +26,7 @@ class ListingWriterTest {
     Timestamp at = Timestamp.ofTicks(Timestamp.TICKS_PER_SECOND);
     ListingRow row = new ListingRow("o", at, at, at, false, 0, etag, "text/plain", 0, version);
     return new String(
-        ListingWriter.objects(format, CONTAINER, true).entries(List.of(new Listed.Item<>(row))),
+        ListingWriter.objects(format, CONTAINER).entries(List.of(new Listed.Item<>(row))),
         StandardCharsets.UTF_8);
   }
 

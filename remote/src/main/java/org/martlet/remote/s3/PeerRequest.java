@@ -70,10 +70,6 @@ public record PeerRequest(byte[] message, Body body) {
       }
       throw e;
     }
-    if (reply.status() == 501) {
-      throw reply.fault(
-          SourceFault.Kind.REFUSED, "the destination cannot take replicas yet: upgrade it");
-    }
     // A site of protocol 1 cannot read the header, and names it in its error.
     if (reply.status() == 400 && ErrorReply.of(reply).message().startsWith(FRAME)) {
       throw reply.fault(SourceFault.Kind.UNAVAILABLE, mismatch(PROTOCOL, 1));
