@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /// @param note what it does or waits for, or its last error; may be empty
 public record JobStatus(
     String name, State state, Figures progress, String note, Rate rate, Controls controls) {
-  /// Where a server lists its services. Releases before disk format 5 have no such page.
+  /// Where a server lists its services.
   public static final String PATH = "/recon/martlet/jobs";
 
-  /// The name of the service that every release can pause.
+  /// The name of the service that the manual calls repair.
   public static final String REPLICATION = "replication";
 
   /// The name of the service whose note is part of the cluster's status.

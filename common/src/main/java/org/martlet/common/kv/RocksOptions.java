@@ -111,7 +111,7 @@ final class RocksOptions {
   /// lookup takes one read, and none for most absent keys.
   private static BlockBasedTableConfig table(Cache cache) {
     return new BlockBasedTableConfig()
-        // A later default of RocksDB would close the way back to earlier releases.
+        // The format of tables must not change with RocksDB's default, but only with a disk format.
         .setFormatVersion(7)
         .setBlockCache(cache)
         .setCacheIndexAndFilterBlocks(true)

@@ -19,9 +19,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /// The record as it is stored and sent: one JSON object. It has version 4 if it has settings, 3 if
-/// it names regions, or 2 if it has erasure coding, so that older releases refuse it instead of
-/// dropping that; else version 1. `docs/internals/disk-format.md` lists the keys. [Ports], [Zone]
-/// and [Disk] are stored with the names of their components.
+/// it names regions, or 2 if it has erasure coding, and else version 1. [Ports], [Zone] and [Disk]
+/// are stored with the names of their components. `docs/internals/disk-format.md` lists the keys.
 public final class LayoutFormat {
   /// [PartPowers] keeps the rings within it.
   public static final int MAX_BYTES = 64 << 20;

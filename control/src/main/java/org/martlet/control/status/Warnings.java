@@ -147,7 +147,7 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                     "objects use parts that their ledgers had given up, so these are kept: %s found, the last is %s"
                         .formatted(Words.count(kept.uploads()), kept.last()),
                     Remedy.of(
-                        "the server's log names all. If an earlier release has imported them, others may have lost their bytes:"
+                        "the server's log names all. If a build before 1.0 has imported them, others may have lost their bytes:"
                             + " repeat martlet import run while the source exists. A restart of the server clears this")));
   }
 

@@ -147,7 +147,7 @@ final class Homecoming {
     if (records.isEmpty()) {
       return new UserMistake(
           member.disks().stream().anyMatch(KeptDisks::holdsData)
-              ? "these disks have no record of their machine, since they last served an earlier release: give its old --address and ports, and a backup that has this machine. Nothing was changed"
+              ? "these disks have no record of their machine, since they last served a build before 1.0: give its old --address and ports, and a backup that has this machine. Nothing was changed"
               : "these disks have no data: mount those of the machine. A new machine uses martlet cluster join. Nothing was changed");
     }
     DiskRecord first = records.getFirst();

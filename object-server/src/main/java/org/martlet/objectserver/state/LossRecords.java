@@ -17,7 +17,7 @@ public final class LossRecords {
   /// The path of a record whose own is lost.
   public static final ObjectPath UNNAMED = ObjectPath.object(".lost", "name", "unknown");
 
-  /// Not that of an empty body, so servers of earlier releases refuse the record from a peer.
+  /// It differs from the checksum of an empty body, so that no reader takes the record for one.
   public static final int BODY_CRC = -1;
 
   private static final String UNKNOWN = "unknown";

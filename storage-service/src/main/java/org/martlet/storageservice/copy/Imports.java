@@ -52,7 +52,7 @@ public final class Imports {
   /// @param account Swift's account at the source; empty for S3
   /// @param name the bucket's name there
   /// @throws Failure `CONFLICT` if it is open for another source, or is to be attached after
-  ///     copies, or an upgrade is not complete
+  ///     copies
   @CanIgnoreReturnValue
   public BucketImport begin(
       Caller caller,
