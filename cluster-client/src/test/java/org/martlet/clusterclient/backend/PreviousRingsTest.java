@@ -58,14 +58,18 @@ class PreviousRingsTest {
     answers(device, "'version': %d, 'settled': %s, 'complete': %2$s".formatted(version, settled));
   }
 
-  /// As the oldest release does, with these fields of the ring that moves.
+  /// @param ring the fields of the ring that moves; it has no newcomers unless they say so
   private void answers(int device, String ring) {
     String json =
         """
-        {'paused': false, 'holdings': [], 'repairs': [], 'services': [], 'rings': {
-          'object-1': {%s}, 'object': {'version': 1, 'settled': true, 'complete': true}}}
+        {'paused': false, 'holdings': [], 'fragments': [], 'repairs': [], 'services': [],
+         'waiting_part_bytes': 0, 'rings': {
+          'object-1': {'departed': [], 'former_servers': [], %s},
+          'object': {'departed': [], 'former_servers': [], 'newcomers': false,
+                     'version': 1, 'settled': true, 'complete': true}}}
         """;
-    answers.put("10.0.0." + device + ":6200", json.formatted(ring).replace('\'', '"'));
+    String fields = ring.contains("newcomers") ? ring : ring + ", 'newcomers': false";
+    answers.put("10.0.0." + device + ":6200", json.formatted(fields).replace('\'', '"'));
   }
 
   @Test

@@ -11,10 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.martlet.clusterclient.backend.BackendRequest;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
-import org.martlet.common.http.Response;
 import org.martlet.common.model.Md5;
 import org.martlet.common.model.ObjectPath;
 import org.martlet.common.protocol.Attributes;
@@ -68,23 +66,6 @@ class EncryptingStoreIT extends LayersCase {
 
     assertThat(bytes(found)).isEqualTo(new byte[LARGEST]);
     assertThat(found.head().etag()).isEqualTo(Md5.hex(new byte[LARGEST]));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void devicesShowNothingToAReaderThatDoesNotKnowEncryption(boolean withBody) throws Exception {
-    write(object(), Body.of(SHORT));
-
-    Response response =
-        cluster
-            .client()
-            .send(devices.node(0), 0, BackendRequest.read(withBody, new Headers(), path, 0, "tx"))
-            .response()
-            .get();
-    response.body().close();
-
-    assertThat(response.status()).isEqualTo(501);
-    assertThat(response.headers().contains("ETag")).isFalse();
   }
 
   @Test

@@ -301,7 +301,8 @@ class HomeDamageIT {
     String sealing = "a-sealing-key-that-opens-all-users";
     edit(
         home.clusterFile(),
-        text -> text.replace("format =", "sealing_key = '%s'\nformat =".formatted(sealing)));
+        text ->
+            text.replace("consistency =", "sealing_key = '%s'\nconsistency =".formatted(sealing)));
     KeyFile.rotate(home.keyFile(), KeyFile.DEFAULT_KEY);
     String first = keyOfVersion(start(), 1);
 
@@ -330,7 +331,8 @@ class HomeDamageIT {
             home.clusterFile(),
             text ->
                 text.replace(
-                    "format =", "sealing_key = 'a-sealing-key-that-opens-all-users'\nformat ="));
+                    "consistency =",
+                    "sealing_key = 'a-sealing-key-that-opens-all-users'\nconsistency ="));
     keep(home);
 
     MoreFiles.deleteRecursively(home.root(), RecursiveDeleteOption.ALLOW_INSECURE);

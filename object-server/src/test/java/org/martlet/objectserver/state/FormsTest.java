@@ -191,7 +191,8 @@ class FormsTest {
                 key, ObjectPath.object("a", "c", "o"), rewritten(put(7, new Etag(1, 2)), 5)),
             3);
     try (InputStream file = getClass().getResourceAsStream("moved-envelope.bin")) {
-      ByteBuffer golden = ByteBuffer.wrap(file.readAllBytes());
+      // The file was taken from a message, and its first byte is no part of the envelope.
+      ByteBuffer golden = ByteBuffer.wrap(file.readAllBytes()).position(1).slice();
 
       assertThat(record.encode()).isEqualTo(golden);
       assertThat(PeerRecord.decode(key, golden)).isEqualTo(record);
