@@ -1,7 +1,9 @@
 package org.martlet.proxyserver;
 
+import com.google.common.primitives.Bytes;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -12,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.martlet.clusterclient.backend.ReadProofs;
 import org.martlet.common.http.Bodies;
 import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
@@ -22,6 +25,8 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.Refused;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.recon.AccountsPage;
 
 /// One storage server in memory: accounts, containers and objects as a proxy expects them, no
@@ -36,10 +41,11 @@ final class FakeStorage implements HttpHandler {
               + "|x-object-(manifest|(transient-)?sysmeta-.*)|x-static-large-object",
           Pattern.CASE_INSENSITIVE);
 
-  /// Of every object in a listing.
+  /// Of every object or container in a listing.
   private static final String FACTS =
       ",\"hash\":\"0\",\"bytes\":0,\"content_type\":\"a/b\""
-          + ",\"last_modified\":\"2026-12-23T12:00:00.000000\"";
+          + ",\"last_modified\":\"2026-12-23T12:00:00.000000\""
+          + ",\"created\":\"2026-12-23T12:00:00.000000\"";
 
   /// By decoded `/a[/c[/o]]`.
   final NavigableMap<String, Stored> stored = new ConcurrentSkipListMap<>();
@@ -65,7 +71,7 @@ final class FakeStorage implements HttpHandler {
               if (exchange.request().headers().contains(BackendHeaders.LEASE_HOLDER)) {
                 response.headers().set(BackendHeaders.LEASE_WAIT, 0);
               }
-              return response;
+              return ReadProofs.added(exchange.request(), response);
             });
   }
 
@@ -191,16 +197,34 @@ final class FakeStorage implements HttpHandler {
     headers.set("X-Container-Object-Count", children.size());
     headers.set("X-Account-Container-Count", children.size());
     QueryString query = QueryString.parse(request.rawQuery());
-    String json =
+    List<String> names =
         children.stream()
             .filter(name -> name.startsWith(query.getOr("prefix", "")))
             .filter(name -> name.compareTo(query.getOr("marker", "")) > 0)
             .limit(Long.parseLong(query.getOr("limit", "10000")))
-            .map(name -> "{\"name\":\"" + name + "\"" + FACTS + "}")
-            .collect(Collectors.joining(",", "[", "]"));
-    return withBody
-        ? new Response(200, headers, Body.of(json.getBytes(StandardCharsets.UTF_8)))
-        : Response.empty(204, headers);
+            .toList();
+    if (!withBody) {
+      return Response.empty(204, headers);
+    }
+    return request.headers().contains(BackendHeaders.ROW_FORM)
+        ? new Response(200, headers.set("Content-Type", S3Rows.TYPE), Body.of(s3Rows(names)))
+        : new Response(200, headers, Body.of(json(names)));
+  }
+
+  private static byte[] json(List<String> names) {
+    return names.stream()
+        .map(name -> "{\"name\":\"" + name + "\"" + FACTS + "}")
+        .collect(Collectors.joining(",", "[", "]"))
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static byte[] s3Rows(List<String> names) {
+    long modified = Instant.parse("2026-12-23T12:00:00Z").getEpochSecond();
+    List<S3Row> rows =
+        names.stream()
+            .map(name -> new S3Row(name, false, 0, "\"0\"", modified, "", false, false))
+            .toList();
+    return rows.isEmpty() ? S3Rows.end() : Bytes.concat(S3Rows.group(rows), S3Rows.end());
   }
 
   /// What is directly in an account, everything in a container.

@@ -1,5 +1,6 @@
 package org.martlet.jobs.inventory;
 
+import com.google.common.primitives.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -29,6 +29,8 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.InventoryAttributes;
+import org.martlet.common.protocol.S3Row;
+import org.martlet.common.protocol.S3Rows;
 import org.martlet.common.protocol.StoragePolicies;
 import org.martlet.common.protocol.StoragePolicy;
 import org.martlet.common.runtime.TimestampSource;
@@ -241,23 +243,21 @@ final class ReportWorld {
     @Override
     public Response read(Ask ask, boolean newest) {
       QueryString query = QueryString.parse(ask.query());
-      List<Map<String, Object>> rows = new ArrayList<>();
+      List<S3Row> rows = new ArrayList<>();
       if (ask.method().equals("GET")) {
         int limit = Integer.parseInt(query.getOr("limit", ""));
         String prefix = query.getOr("prefix", "");
+        long modified = Instant.parse("2026-12-24T01:02:03Z").getEpochSecond();
         for (String key : keys.tailSet(query.getOr("marker", ""), false)) {
           if (key.startsWith(prefix) && rows.size() < limit) {
-            Map<String, Object> row = new LinkedHashMap<>();
-            row.put("name", key);
-            row.put("bytes", key.length());
-            row.put(
-                "hash", withheld.getOrDefault(key, Md5.hex(key.getBytes(StandardCharsets.UTF_8))));
-            row.put("last_modified", "2026-12-24T01:02:03.000000");
-            rows.add(row);
+            String etag = withheld.getOrDefault(key, Md5.hex(key.getBytes(StandardCharsets.UTF_8)));
+            rows.add(
+                new S3Row(key, false, key.length(), '"' + etag + '"', modified, "", false, false));
           }
         }
       }
-      return new Response(200, attributes.copy(), Body.of(JSON.writeValueAsBytes(rows)));
+      byte[] page = rows.isEmpty() ? S3Rows.end() : Bytes.concat(S3Rows.group(rows), S3Rows.end());
+      return new Response(200, attributes.copy().set("Content-Type", S3Rows.TYPE), Body.of(page));
     }
 
     @Override

@@ -385,7 +385,7 @@ class ReportsSimTest {
   }
 
   @Test
-  void aReportStopsWhenAnOlderReleaseTakesItAndIsFinishedFromItsState() throws Exception {
+  void aReportThatIsStoredWithoutAWorkerIsFinishedFromItsState() throws Exception {
     keys(2500);
     int[] left = {6};
     ReportWorld.Step takeover =
