@@ -141,6 +141,7 @@ final class NodeCluster extends Cluster<RoleMachine> {
     }
     cluster.writeProxy();
     ObjectServerProcess.initDevices(
+        cluster.release,
         cluster.clusterFile(),
         IntStream.rangeClosed(1, nodes)
             .mapToObj(n -> cluster.directory("node" + n).resolve("devices/d1"))

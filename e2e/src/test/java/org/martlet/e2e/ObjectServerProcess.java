@@ -98,18 +98,18 @@ final class ObjectServerProcess implements AutoCloseable {
 
   /// As an operator does once for each disk.
   void initDevices(Path... devices) {
-    initDevices(directory.resolve("cluster.toml"), List.of(devices));
+    initDevices(MartletProcess.home(), directory.resolve("cluster.toml"), List.of(devices));
   }
 
+  /// @param release the installation whose disk format the devices get
   /// @param clusterFile of any machine: the cluster is the same on all of them
-  static void initDevices(Path clusterFile, List<Path> devices) {
-    List<String> command = new ArrayList<>(List.of("init-device", "--no-mount-check"));
-    command.addAll(List.of("--cluster", clusterFile.toString()));
+  static void initDevices(Path release, Path clusterFile, List<Path> devices) {
+    List<String> command = new ArrayList<>(List.of(release.resolve("martlet").toString()));
+    command.addAll(List.of("init-device", "--no-mount-check", "--cluster", clusterFile.toString()));
     devices.forEach(device -> command.add(device.toString()));
-    try (MartletProcess made = MartletProcess.start(command.toArray(String[]::new))) {
-      if (made.exitCode() != 0) {
-        throw new AssertionError("init-device printed:\n" + made.output());
-      }
+    MartletProcess.Finished made = MartletProcess.run(command, null);
+    if (made.exitCode() != 0) {
+      throw new AssertionError("init-device printed:\n" + made.output());
     }
   }
 
