@@ -86,8 +86,9 @@ public final class Revocations {
         });
   }
 
+  /// One of two replicas is enough, as for a log-in: a sign-out that succeeded has reached both.
   public boolean hasSignedOut(String session) {
-    return Failure.ifInterrupted(() -> objects.read(SIGNED_OUT + session)).isPresent();
+    return Failure.ifInterrupted(() -> objects.readFromEither(SIGNED_OUT + session)).isPresent();
   }
 
   private Optional<String> read(String subject) throws InterruptedException {
