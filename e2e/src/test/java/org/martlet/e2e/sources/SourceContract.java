@@ -220,6 +220,8 @@ abstract class SourceContract {
     put("plain", "empty", "");
     put("plain", "o", "0123456789");
     ListedVersion listed = history("plain", "o", 10).getFirst();
+    // The first question in a bucket shows whether the key may read tags at all.
+    assertThat(source.tags(source.describe(ObjectRef.current("plain", "empty")))).isEmpty();
     sent.clear();
     try (Download download = source.open(listed.in("plain"), Optional.empty())) {
       SourceVersion version = download.version();

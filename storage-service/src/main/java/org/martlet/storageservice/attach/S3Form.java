@@ -50,7 +50,14 @@ record S3Form() implements RowForm {
             version.deleteMarker(),
             "",
             version.id().orElse(""),
-            false));
+            mayBeIndirect(version)));
+  }
+
+  /// Swift lists a dynamic large object like an empty one, and S3's stores have neither kind.
+  private static boolean mayBeIndirect(ListedVersion version) {
+    Map<String, String> swift = version.swift();
+    return !version.deleteMarker()
+        && (swift.containsKey("symlink_path") || (!swift.isEmpty() && version.size() == 0));
   }
 
   @Override
