@@ -55,6 +55,9 @@ abstract class RemedyCase {
       if (site == null) {
         site = new Site(Files.createTempDirectory(work, "site"));
         setUp();
+      } else if (site.client() != null) {
+        // A token outlives one change of the secret, and each replaced disk causes one.
+        site.logInAgain();
       }
       test.proceed();
       assertThat(site.takeMet()).as("the problems that the test met").contains(cures.value());
