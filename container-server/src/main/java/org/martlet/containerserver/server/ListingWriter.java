@@ -258,8 +258,7 @@ final class ListingWriter<R> {
     out.writeBooleanProperty("is_latest", version.isLatest());
   }
 
-  private static void writeListed(
-      JsonGenerator out, ListingRow row, ObjectPath path) {
+  private static void writeListed(JsonGenerator out, ListingRow row, ObjectPath path) {
     Timestamp moment = row.version().moment();
     boolean isLink = !moment.equals(Timestamp.ZERO);
     writeObject(out, row, path.account(), !isLink);
