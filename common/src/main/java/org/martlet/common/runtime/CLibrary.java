@@ -51,27 +51,35 @@ public final class CLibrary {
       function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
   private static final MethodHandle DUP2 =
       function("dup2", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-  private static final MethodHandle SYNC_FILE_RANGE =
-      function(
-          "sync_file_range",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-  private static final MethodHandle FADVISE =
-      function(
-          "posix_fadvise",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-  private static final MethodHandle PIPE2 =
-      function("pipe2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
-  private static final MethodHandle FCNTL =
-      function(
-          "fcntl",
-          FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
-          Linker.Option.firstVariadicArg(2));
-  private static final MethodHandle SPLICE =
-      function(
-          "splice",
-          FunctionDescriptor.of(
-              JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT),
-          Linker.Option.captureCallState("errno"));
+
+  /// The calls that steer the page cache. A start does not need them, and linking takes time.
+  private static final class CacheCalls {
+    static final MethodHandle SYNC_FILE_RANGE =
+        function(
+            "sync_file_range",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+    static final MethodHandle FADVISE =
+        function(
+            "posix_fadvise",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
+  }
+
+  /// The calls on pipes, which are linked at their first use for the same reason.
+  private static final class PipeCalls {
+    static final MethodHandle PIPE2 =
+        function("pipe2", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+    static final MethodHandle FCNTL =
+        function(
+            "fcntl",
+            FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT),
+            Linker.Option.firstVariadicArg(2));
+    static final MethodHandle SPLICE =
+        function(
+            "splice",
+            FunctionDescriptor.of(
+                JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT),
+            Linker.Option.captureCallState("errno"));
+  }
 
   private CLibrary() {}
 
@@ -160,7 +168,8 @@ public final class CLibrary {
   /// Begins to write a part of a file to its device.
   public static int beginWriteback(int file, long position, long length) {
     try {
-      return (int) SYNC_FILE_RANGE.invokeExact(file, position, length, SYNC_FILE_RANGE_WRITE);
+      return (int)
+          CacheCalls.SYNC_FILE_RANGE.invokeExact(file, position, length, SYNC_FILE_RANGE_WRITE);
     } catch (Throwable e) {
       throw unexpected(e);
     }
@@ -179,7 +188,7 @@ public final class CLibrary {
 
   private static int advise(int file, long position, long length, int advice) {
     try {
-      return (int) FADVISE.invokeExact(file, position, length, advice);
+      return (int) CacheCalls.FADVISE.invokeExact(file, position, length, advice);
     } catch (Throwable e) {
       throw unexpected(e);
     }
@@ -191,7 +200,7 @@ public final class CLibrary {
   static int pipe(int[] ends) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment made = arena.allocate(JAVA_INT, 2);
-      int result = (int) PIPE2.invokeExact(made, O_NONBLOCK | O_CLOEXEC);
+      int result = (int) PipeCalls.PIPE2.invokeExact(made, O_NONBLOCK | O_CLOEXEC);
       MemorySegment.copy(made, JAVA_INT, 0, ends, 0, 2);
       return result;
     } catch (Throwable e) {
@@ -201,7 +210,7 @@ public final class CLibrary {
 
   static int resizePipe(int pipe, int bytes) {
     try {
-      return (int) FCNTL.invokeExact(pipe, F_SETPIPE_SZ, bytes);
+      return (int) PipeCalls.FCNTL.invokeExact(pipe, F_SETPIPE_SZ, bytes);
     } catch (Throwable e) {
       throw unexpected(e);
     }
@@ -226,7 +235,7 @@ public final class CLibrary {
       MemorySegment state = arena.allocate(CALL_STATE);
       long moved =
           (long)
-              SPLICE.invokeExact(
+              PipeCalls.SPLICE.invokeExact(
                   state, from, position, to, MemorySegment.NULL, length, SPLICE_F_NONBLOCK);
       return moved < 0 && state.get(JAVA_INT, ERRNO) == EAGAIN ? 0 : moved;
     } catch (Throwable e) {
