@@ -65,8 +65,9 @@ public record Job(
         throw new IllegalArgumentException(
             "Name a tenant's account, and optionally one of its buckets.");
       }
-      if (bytesPerSecond < LEAST_BYTES || objectsPerSecond < 1) {
-        throw new IllegalArgumentException("The least rates are 1 MiB and 1 object a second.");
+      if ((bytesPerSecond != 0 && bytesPerSecond < LEAST_BYTES) || objectsPerSecond < 0) {
+        throw new IllegalArgumentException(
+            "The least rates are 1 MiB and 1 object a second; 0 is no limit.");
       }
     }
 

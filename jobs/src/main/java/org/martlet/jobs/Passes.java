@@ -83,12 +83,17 @@ final class Passes {
   }
 
   private static int atOnce(Job.Order order) {
-    return Math.clamp(order.bytesPerSecond() / STREAM_BYTES, 1, MAX_AT_ONCE);
+    return Math.clamp(leastRate(order) / STREAM_BYTES, 1, MAX_AT_ONCE);
+  }
+
+  /// The bytes a second of which clients leave a share. Without a limit, the budget takes this or more.
+  private static long leastRate(Job.Order order) {
+    return order.bytesPerSecond() == 0 ? Budget.USUAL_RATE.bytes() : order.bytesPerSecond();
   }
 
   /// Each body keeps the least rate: devices give up one that comes too slowly.
   static double leastShare(Job.Order order) {
-    return (double) atOnce(order) * Job.Order.LEAST_BYTES / order.bytesPerSecond();
+    return (double) atOnce(order) * Job.Order.LEAST_BYTES / leastRate(order);
   }
 
   Progress progress() {

@@ -32,9 +32,9 @@ public record Rate(
     if (old == null) {
       throw new IllegalArgumentException("it has no limit of " + unit + " per second");
     }
-    if (given < least) {
+    if (given != 0 && given < least) {
       throw new IllegalArgumentException(
-          "the least rates are 1 MiB, 1 object and 1 request a second");
+          "the least rates are 1 MiB, 1 object and 1 request a second; 0 is no limit");
     }
     return given;
   }

@@ -104,7 +104,8 @@ public record Steering(Act act, String name, Rate rate) {
   public String told(JobStatus status) {
     return switch (act) {
       case PAUSE -> status.name() + " is paused " + control(status).text();
-      case RESUME -> status.name() + " goes on";
+      case RESUME ->
+          status.name() + (status.state() == JobStatus.State.FAILED ? " starts again" : " goes on");
       case RATE -> status.name() + " has the new rate " + control(status).text();
     };
   }

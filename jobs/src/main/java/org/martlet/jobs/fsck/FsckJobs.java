@@ -260,7 +260,7 @@ public final class FsckJobs implements Fsck, AutoCloseable {
     for (String name : List.of(OF_CLUSTER, OF_BUCKET)) {
       FsckJob job = read(store(name)).orElse(null);
       if (job != null && (!job.report().hasEnded() || job.report().begun() > outdatedBefore)) {
-        found.add(new ListedFsck(store(name), job, this::wake));
+        found.add(new ListedFsck(this, store(name), job, this::wake));
         outdatedBefore = job.report().hasEnded() ? job.report().begun() : 0;
       }
     }

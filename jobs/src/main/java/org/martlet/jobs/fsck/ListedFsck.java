@@ -17,7 +17,8 @@ import org.martlet.jobs.JobStore;
 import org.martlet.storageservice.StoredDocument;
 
 /// A check in the operators' list. It stays there with its result.
-record ListedFsck(StoredDocument<FsckJob> store, FsckJob seen, Runnable wake) implements ListedJob {
+record ListedFsck(Fsck checks, StoredDocument<FsckJob> store, FsckJob seen, Runnable wake)
+    implements ListedJob {
   @Override
   public JobStatus status() {
     FsckReport report = seen.report();
@@ -55,9 +56,14 @@ record ListedFsck(StoredDocument<FsckJob> store, FsckJob seen, Runnable wake) im
     change(job -> job.in(JobStatus.State.PAUSED));
   }
 
+  /// One that has found damage starts again.
   @Override
   public void resume() throws InterruptedException {
-    change(job -> job.in(JobStatus.State.RUNNING));
+    if (seen.report().hasEnded()) {
+      checks.start(seen.report().order());
+    } else {
+      change(job -> job.in(JobStatus.State.RUNNING));
+    }
   }
 
   @Override
