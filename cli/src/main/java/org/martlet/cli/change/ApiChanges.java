@@ -122,13 +122,13 @@ public record ApiChanges(ApiSource api) {
 
   private static String line(Progress now) {
     Progress.Figures done = now.figures();
-    return "  step %s of %s; %s of %s copied; %s partitions to go through"
+    return "  step %s of %s; %s of %s copied; %s to go through"
             .formatted(
                 done.step(),
                 done.steps(),
                 Words.size(done.copied()),
                 Words.size(done.bytes()),
-                Words.count(done.partitions()))
+                Words.count(done.partitions(), "partition", "partitions"))
         + now.reasons().stream().map(why -> "; " + Sheet.shown(why)).collect(Collectors.joining());
   }
 }

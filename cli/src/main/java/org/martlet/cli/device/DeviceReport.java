@@ -220,7 +220,8 @@ record DeviceReport(String directory, String device, String source, DeviceFacts 
       rows.put("replayed", Words.count(opening.records()) + " records");
       rows.put("cut", Words.size(opening.cutBytes()));
       rows.put("damaged", Words.size(opening.damagedBytes()));
-      rows.put("swept", Words.count(opening.sweptBlobs()) + " files of unfinished uploads");
+      rows.put(
+          "swept", Words.count(opening.sweptBlobs(), "file", "files") + " of unfinished uploads");
       sheet.section("When it was opened").rows(rows);
     }
   }

@@ -70,7 +70,7 @@ final class Report implements AutoCloseable {
       }
     }
     if (silence.elapsed().compareTo(PROGRESS) > 0) {
-      tell("so far: %s files, %s".formatted(Words.count(files), Words.size(bytes)));
+      tell("so far: %s, %s".formatted(Words.count(files, "file", "files"), Words.size(bytes)));
     }
   }
 

@@ -57,7 +57,9 @@ final class JobSheet {
         worded(job.name()),
         job.state().word(),
         line.servers().isEmpty() ? "-" : Words.count(line.servers().size()),
-        isBytes ? Words.size(made.done()) : Words.count(made.done()) + " " + made.unit(),
+        isBytes
+            ? Words.size(made.done())
+            : Words.count(made.done(), made.unit().replaceFirst("s$", ""), made.unit()),
         (isBytes ? Words.size(left) : Words.count(left))
             + (seconds == null ? "" : ", " + Words.duration(seconds)),
         Words.count(made.errors()),
@@ -68,8 +70,9 @@ final class JobSheet {
     String text =
         Stream.of(
                 limit(rate.bytesPerSecond()).map(Words::size),
-                limit(rate.objectsPerSecond()).map(most -> Words.count(most) + " objects"),
-                limit(rate.requestsPerSecond()).map(most -> Words.count(most) + " requests"))
+                limit(rate.objectsPerSecond()).map(most -> Words.count(most, "object", "objects")),
+                limit(rate.requestsPerSecond())
+                    .map(most -> Words.count(most, "request", "requests")))
             .flatMap(Optional::stream)
             .collect(Collectors.joining(", "));
     return text.isEmpty() ? "-" : text;

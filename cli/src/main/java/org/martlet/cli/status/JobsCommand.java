@@ -55,21 +55,21 @@ public final class JobsCommand extends ReportCommand {
   @Option(
       names = "--bytes-per-second",
       paramLabel = "SIZE",
-      description = "With rate: the most bytes per second, such as 64MiB.")
+      description = "With rate: the most bytes per second, such as 64MiB; 0 removes the limit.")
   private @Nullable String bytes;
 
   @Option(
       names = "--objects-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "With rate, for a job: the most objects per second.")
+      description = "With rate, for a job: the most objects per second; 0 removes the limit.")
   private @Nullable Long objects;
 
   @Option(
       names = "--requests-per-second",
       converter = Numbers.Count.class,
       paramLabel = "N",
-      description = "With rate, for repair: the most requests per second.")
+      description = "With rate, for repair: the most requests per second; 0 removes the limit.")
   private @Nullable Long requests;
 
   @Option(names = "--json", description = "Print the list as JSON (docs/run/jobs.md).")

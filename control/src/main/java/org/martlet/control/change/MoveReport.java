@@ -84,7 +84,8 @@ final class MoveReport {
     return all.size() <= CHANGES
         ? all
         : Stream.concat(
-                all.stream().limit(CHANGES), Stream.of((all.size() - CHANGES) + " more changes"))
+                all.stream().limit(CHANGES),
+                Stream.of(Words.count(all.size() - CHANGES, "more change", "more changes")))
             .toList();
   }
 
@@ -124,7 +125,7 @@ final class MoveReport {
     List<String> parts = new ArrayList<>();
     parts.add(
         Words.size(copied) + (expected > copied ? " of " + Words.size(expected) : "") + " copied");
-    parts.add(Words.count(partitions) + " partitions to go through");
+    parts.add(Words.count(partitions, "partition", "partitions") + " to go through");
     waitsFor.stream().map(Sheet::shown).forEach(parts::add);
     String line = "  " + String.join("; ", parts);
     if (!first && !line.equals(told)) {

@@ -37,6 +37,11 @@ public final class Words {
     return number < 0 ? "-" : String.format(Locale.ROOT, "%,d", number);
   }
 
+  /// A number with the words that follow it: `1 object was`, `1,200 objects were`.
+  public static String count(long number, String one, String many) {
+    return count(number) + " " + (number == 1 ? one : many);
+  }
+
   public static String percent(double share) {
     return String.format(Locale.ROOT, "%.1f %%", share * PERCENT);
   }

@@ -35,7 +35,7 @@ record DeviceReading(RingDevice placed, Survey survey) {
         placed.weight(),
         state.equals("refused") && !mounted.equals("true") ? "not_mounted" : state,
         reason(told, mounted),
-        disk.map(DeviceReading::size).orElse(null),
+        disk.filter(one -> isThere(one, state)).map(DeviceReading::size).orElse(null),
         sum(store, DevicesReport.Held::objects),
         sum(store, DevicesReport.Held::bytes),
         sum(store, DevicesReport.Held::tombstones),
@@ -62,6 +62,11 @@ record DeviceReading(RingDevice placed, Survey survey) {
           told.state().equals("online") ? "its directory is no longer a mount point" : null;
       default -> mounted;
     };
+  }
+
+  /// The directory of a disk that is not mounted lies on another one, whose size must not count.
+  private static boolean isThere(NodeReport.Disk disk, String state) {
+    return !disk.empty() && !state.equals("missing");
   }
 
   private static ClusterStatus.@Nullable DiskSize size(NodeReport.Disk disk) {

@@ -458,8 +458,9 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
         : note(
             Problem.LISTINGS_MOVED_ASIDE,
             disk,
-            "%d corrupt listing databases were moved aside, to listings.corrupt-…"
-                .formatted(movedAside),
+            Words.count(
+                    movedAside, "corrupt listing database was", "corrupt listing databases were")
+                + " moved aside, to listings.corrupt-…",
             "nothing to do: the new database is filled from other replicas or from the objects, and the first start after 30 days removes the corrupt ones");
   }
 
@@ -469,9 +470,9 @@ record DiskWarnings(ClusterStatus status, Clues clues, HealthConfig health, Find
       return note(
           Problem.OBJECTS_DAMAGED,
           disk,
-          Words.count(device.quarantined())
-              + " objects were found damaged since the server started",
-          "repair restores them; if their number keeps growing, add a new disk and remove this one");
+          Words.count(device.quarantined(), "object was", "objects were")
+              + " found damaged since the server started",
+          "repair restores each object that has a sound replica elsewhere; if their number keeps growing, add a new disk and remove this one");
     }
     if (device != null && device.quarantineBytes() > 0) {
       return note(

@@ -34,8 +34,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
           Level.WARNING,
           policy,
           (degraded > 0
-                  ? (degraded == 1 ? "1 body lacks" : Words.count(degraded) + " bodies lack")
-                      + " fragments"
+                  ? Words.count(degraded, "body lacks", "bodies lack") + " fragments"
                   : "some fragments are not in their places")
               + (policy.repair().left() > 0 ? "; repair has " + policy.repair().text() : ""),
           Remedy.of(
@@ -44,7 +43,7 @@ record ErasureWarnings(ClusterStatus status, Remedies remedies, Findings found) 
   }
 
   private static String have(long bodies) {
-    return bodies == 1 ? "1 body has" : Words.count(bodies) + " bodies have";
+    return Words.count(bodies, "body has", "bodies have");
   }
 
   private void rings(Erasure policy) {

@@ -77,8 +77,11 @@ final class JobWarnings {
           Problem.JOB_FAILED,
           level,
           about,
-          "%s has ended, and %s objects have failed; the first: %s"
-              .formatted(job.name(), Words.count(job.progress().errors()), job.note()),
+          "%s has ended, and %s failed; the first: %s"
+              .formatted(
+                  job.name(),
+                  Words.count(job.progress().errors(), "object has", "objects have"),
+                  job.note()),
           Remedy.anywhere("the proxies' logs name all. Remove the cause, and try again", resume));
     }
   }
@@ -90,8 +93,11 @@ final class JobWarnings {
         Problem.FSCK_DAMAGE,
         Level.CRITICAL,
         "objects",
-        "%s has found damage in %s places: %s"
-            .formatted(check.name(), Words.count(check.progress().errors()), check.note()),
+        "%s has found damage in %s: %s"
+            .formatted(
+                check.name(),
+                Words.count(check.progress().errors(), "place", "places"),
+                check.note()),
         Remedy.anywhere(
             command
                 + " --last names them. Store lost versions again, or delete them. Then check again, which also mends the listings",

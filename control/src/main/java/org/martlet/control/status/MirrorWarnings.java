@@ -96,8 +96,10 @@ record MirrorWarnings(HealthConfig health, Instant now, Findings found) {
             () ->
                 Optional.of(
                         " is behind: "
-                            + Words.count(backlog.changes())
-                            + " changes wait, the oldest for "
+                            + Words.count(
+                                backlog.changes(),
+                                "change waits, for ",
+                                "changes wait, the oldest for ")
                             + Words.duration(backlog.oldestSeconds()))
                     .filter(any -> backlog.oldestSeconds() > LATE.toSeconds()));
   }

@@ -43,7 +43,7 @@ final class Remaining {
         moving.stream().filter(pass -> pass.phase().equals(MOVING)).mapToLong(Pass::done).sum();
     Long seconds = seconds(moving);
     return new ClusterStatus.Remaining(
-        (left == 1 ? "1 partition has" : Words.count(left) + " partitions have")
+        Words.count(left, "partition has", "partitions have")
             + " to move to another device"
             + (seconds == null ? "." : ": " + Words.roughly(seconds) + " left."),
         done,

@@ -100,7 +100,8 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                     Problem.OBJECTS_DAMAGED,
                     Level.WARNING,
                     device,
-                    Words.count(count) + " damaged replicas are not repaired yet",
+                    Words.count(count, "damaged replica is", "damaged replicas are")
+                        + " not repaired yet",
                     Remedy.of(
                         "repair restores them if another disk has them: bring back those that are away")));
   }
@@ -112,8 +113,11 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
           Problem.OBJECTS_LOST,
           Level.CRITICAL,
           device.getKey(),
-          Words.count(device.getValue())
-              + " damaged objects have no other replica on their primaries",
+          Words.count(
+                  device.getValue(),
+                  "damaged object has no other replica on its",
+                  "damaged objects have no other replica on their")
+              + " primaries",
           Remedy.of(
               "for their names, run martlet log quarantine. Bring back the disks that are away, and look for replicas with martlet where --all."
                   + " If there is none, store them again from a backup. Then a restart of the server clears this"));
@@ -163,8 +167,11 @@ public record Warnings(ClusterStatus status, Clues clues, HealthConfig health, I
                     Findings.some(failing.stream().map(ClusterStatus.Service::node).toList())
                         + " "
                         + name,
-                    Words.count(failing.stream().mapToLong(ClusterStatus.Service::errors).sum())
-                        + " errors in its last pass"
+                    Words.count(
+                            failing.stream().mapToLong(ClusterStatus.Service::errors).sum(),
+                            "error",
+                            "errors")
+                        + " in its last pass"
                         + Optional.ofNullable(failing.getFirst().lastError())
                             .map(", the last: "::concat)
                             .orElse(""),

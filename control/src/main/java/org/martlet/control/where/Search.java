@@ -49,8 +49,13 @@ public record Search(Cluster cluster, Asking asking, @Nullable Integer handoffs)
     if (path.object() != null && has(new ObjectPath(path.account(), path.container(), null))) {
       return List.of(
           "There is no such object.",
-          "The %s of the %s does not list it, and none of the %d disks that were asked has it."
-              .formatted(bucket, account, report.copies().size()));
+          "The %s of the %s does not list it, and %s."
+              .formatted(
+                  bucket,
+                  account,
+                  report.copies().size() == 1
+                      ? "the only disk does not have it"
+                      : "none of the " + report.copies().size() + " disks that were asked has it"));
     }
     return path.container() != null && has(ObjectPath.account(path.account()))
         ? List.of("There is no " + bucket + " in the " + account + ".")

@@ -103,7 +103,9 @@ final class Verdict {
     if (winner == null) {
       wrong(
           silent == 0
-              ? "None of the " + copies.size() + " devices that were asked knows it."
+              ? (copies.size() == 1
+                  ? "The only device does not know it."
+                  : "None of the " + copies.size() + " devices that were asked knows it.")
               : "None of the devices that answered knows it, but "
                   + silent
                   + " of "

@@ -22,6 +22,7 @@ public record Wanted(ObjectPath path, List<String> unknown) {
 
   private static final Pattern OF_S3 = Pattern.compile("(?i)s3[an]?://|arn:aws:s3:::");
   private static final Pattern URL = Pattern.compile("(?i)https?://[^/?#]*/?([^?#]*)");
+  private static final Pattern KEY_WITH_SLASH = Pattern.compile("[^/]+//");
   private static final String SWIFT = "v1/";
 
   /// What the cluster has.
@@ -37,13 +38,16 @@ public record Wanted(ObjectPath path, List<String> unknown) {
     Matcher s3 = OF_S3.matcher(text);
     boolean isOfS3 = s3.lookingAt();
     String path = isOfS3 ? text.substring(s3.end()) : pathIn(text, accounts);
-    ObjectPath literal = parse(text, path);
-    boolean isStored = !isOfS3 && accounts.isStored(literal.account());
+    // No bucket has an empty name, so what stands before two slashes is a bucket and no account.
+    boolean isInBucket = isOfS3 || KEY_WITH_SLASH.matcher(path).lookingAt();
+    ObjectPath literal =
+        parse(text, KEY_WITH_SLASH.matcher(path).lookingAt() ? path.split("/")[0] : path);
+    boolean isStored = !isInBucket && accounts.isStored(literal.account());
     if (isStored && (text.startsWith("/") || path.startsWith(".") || exists(literal, names))) {
       return new Wanted(literal, List.of());
     }
     Optional<ObjectPath> ofAccount =
-        isOfS3 ? Optional.empty() : inAccount(literal, accounts, names);
+        isInBucket ? Optional.empty() : inAccount(literal, accounts, names);
     Optional<ObjectPath> whole = ofAccount.filter(one -> names.has(listing(one)));
     if (whole.isPresent() && (text.startsWith("/") || whole.get().equals(literal))) {
       return new Wanted(whole.get(), List.of());
@@ -61,7 +65,7 @@ public record Wanted(ObjectPath path, List<String> unknown) {
         .findFirst()
         .or(() -> ofAccount)
         .map(one -> new Wanted(one, List.of()))
-        .orElseGet(() -> new Wanted(literal, unknown(literal.account(), isOfS3, owners)));
+        .orElseGet(() -> new Wanted(literal, unknown(literal.account(), isInBucket, owners)));
   }
 
   private static String pathIn(String text, AccountNames accounts) {
