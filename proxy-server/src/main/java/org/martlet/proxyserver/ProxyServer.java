@@ -31,6 +31,7 @@ import org.martlet.common.http.server.RequestLog;
 import org.martlet.common.http.server.ServerMeters;
 import org.martlet.common.job.StoredJobs;
 import org.martlet.common.mirror.MirrorOverview;
+import org.martlet.common.model.ObjectPath;
 import org.martlet.jobs.inventory.CoverageNote;
 import org.martlet.jobs.inventory.OpenReports;
 import org.martlet.jobs.wiring.Jobs;
@@ -58,8 +59,11 @@ import org.martlet.proxyserver.s3.replication.PeerRequests;
 import org.martlet.proxyserver.usage.QuotaService;
 import org.martlet.proxyserver.usage.UsageService;
 import org.martlet.storageservice.SmallObjects;
+import org.martlet.storageservice.container.ContainerInfo;
+import org.martlet.storageservice.container.Effect;
 import org.martlet.storageservice.keystore.KeyServices;
 import org.martlet.storageservice.keystore.KeyWatch;
+import org.martlet.storageservice.policy.Action;
 import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.rights.Attached;
 import org.martlet.storageservice.seal.SealCheck;
@@ -329,6 +333,17 @@ public final class ProxyServer implements AutoCloseable {
   /// The identity policies that bind a user; may block.
   public Attached policiesOf(Principal who) {
     return access.authorizer().attached(who);
+  }
+
+  /// Whether a user may create a bucket of some name, perhaps under conditions.
+  public boolean mayCreateBuckets(Principal who, String account) {
+    Effect creation = Effect.of(Action.CREATE_BUCKET, ObjectPath.container(account, "any"));
+    return policiesOf(who).policies().values().stream()
+            .anyMatch(one -> one.mayAllow(creation.action()))
+        || access
+            .authorizer()
+            .decide(Optional.of(who), creation, ContainerInfo.missing(), _ -> null)
+            .isAllowed();
   }
 
   /// The external users.

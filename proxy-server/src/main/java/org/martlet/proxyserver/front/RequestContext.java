@@ -444,6 +444,11 @@ public final class RequestContext {
     return principal == null ? List.of() : authorizer.attached(principal).and(principal.limit());
   }
 
+  /// The sender as the ACLs and policies of an account see it, with that account's own groups.
+  public Optional<Principal> principalIn(String account) {
+    return principal().map(who -> authorizer.attached(who).seenIn(account, who));
+  }
+
   /// The sender of a request that manages users, keys or policies. Under a `Deny`, it owns nothing.
   ///
   /// @throws ApiException 401 without a valid token, 403 for a limited credential

@@ -111,6 +111,9 @@ public final class ContainerController implements Controller {
             ? containers.detailed(caller, request.path(), part.get(), newest)
             : containers.read(caller, request.path(), part, newest);
     Response answer = listings.container(request, format, listing);
+    if (request.query().contains("details")) {
+      DetailHeaders.showDenied(request, ContainerInfo.of(listing.facts()), answer.headers());
+    }
     if (DetailHeaders.areWanted(request)) {
       DetailHeaders.show(request, ContainerInfo.of(listing.facts()), answer.headers());
     }

@@ -47,6 +47,14 @@ final class DetailHeaders {
     }
   }
 
+  /// Tells users who do not own the account what they can never do in a container.
+  static void showDenied(RequestContext request, ContainerInfo container, Headers answer) {
+    if (request.signedIn().isPresent() && !request.owns(request.path().account())) {
+      answer.set(
+          "X-Container-Denied", String.join(",", new DeniedActions(request, container).words()));
+    }
+  }
+
   private static List<String> rules(RequestContext request, ContainerInfo container) {
     BucketRules rules = container.rules();
     List<String> words = new ArrayList<>();

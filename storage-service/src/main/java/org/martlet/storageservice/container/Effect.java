@@ -33,6 +33,9 @@ public record Effect(
   /// A key of `values` that no policy can name.
   private static final String METADATA = "metadata";
 
+  /// Another key that no policy can name.
+  private static final String SEGMENT = "segment of a static large object";
+
   public static Effect of(Action action, ObjectPath path) {
     return new Effect(action, path, Map.of(), Tags.NONE, false, Optional.empty());
   }
@@ -64,6 +67,15 @@ public record Effect(
   public static Effect ofInventory(ObjectPath bucket, List<String> fields) {
     return of(Action.PUT_INVENTORY_CONFIGURATION, bucket)
         .with(ConditionKey.INVENTORY_FIELDS, String.join(",", fields));
+  }
+
+  /// This effect on a segment that a static large object names with its ETag.
+  public Effect onSegment() {
+    return with(SEGMENT, "");
+  }
+
+  public boolean isOnSegment() {
+    return values.containsKey(SEGMENT);
   }
 
   /// The same on one version.

@@ -18,20 +18,28 @@ final class SegmentCaller implements Caller {
   private final Caller caller;
   private final ObjectVisibility visibility;
   private final ReentrantLock lock;
+  private final boolean isOfStaticObject;
 
   /// One for whom expired segments are gone, since a new manifest must not name them.
   SegmentCaller(Caller caller) {
-    this(caller, ObjectVisibility.CURRENT, new ReentrantLock());
+    this(caller, ObjectVisibility.CURRENT, new ReentrantLock(), false);
   }
 
   /// One who opens expired segments if the client may open their expired manifest.
   ///
   /// @param rights the client, or a caller with further rights
   static SegmentCaller reading(Caller client, Caller rights) {
-    return new SegmentCaller(rights, client.visibility(), new ReentrantLock());
+    return new SegmentCaller(rights, client.visibility(), new ReentrantLock(), false);
   }
 
-  private SegmentCaller(Caller caller, ObjectVisibility visibility, ReentrantLock lock) {
+  /// One who reads the segments that a static manifest names: see [Effect#onSegment].
+  static SegmentCaller readingStatic(Caller client, Caller rights) {
+    return new SegmentCaller(rights, client.visibility(), new ReentrantLock(), true);
+  }
+
+  private SegmentCaller(
+      Caller caller, ObjectVisibility visibility, ReentrantLock lock, boolean isOfStaticObject) {
+    this.isOfStaticObject = isOfStaticObject;
     this.visibility = visibility;
     this.caller = caller;
     this.lock = lock;
@@ -54,7 +62,7 @@ final class SegmentCaller implements Caller {
 
   @Override
   public void must(Effect effect, ContainerInfo container) {
-    ask(() -> caller.must(effect, container));
+    ask(() -> caller.must(isOfStaticObject ? effect.onSegment() : effect, container));
   }
 
   /// Every exception of the wrapped caller is a denial, except a [Failure], which means that the
@@ -74,7 +82,7 @@ final class SegmentCaller implements Caller {
 
   @Override
   public Caller sentTo(ObjectPath target) {
-    return new SegmentCaller(caller.sentTo(target), visibility, lock);
+    return new SegmentCaller(caller.sentTo(target), visibility, lock, isOfStaticObject);
   }
 
   @Override

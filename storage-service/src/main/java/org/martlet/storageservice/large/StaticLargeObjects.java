@@ -172,7 +172,8 @@ public final class StaticLargeObjects extends ObjectLayer {
       found.discard();
       throw new Failure(Failure.Plain.CONFLICT);
     }
-    Caller onward = SegmentCaller.reading(caller, isOfParts(found) ? new FollowUp(caller) : caller);
+    Caller onward =
+        SegmentCaller.readingStatic(caller, isOfParts(found) ? new FollowUp(caller) : caller);
     Payer payer = Payer.of(caller, path.account());
     Room room =
         new Room(ofPieces.part(payer), ofParts.part(payer), caller instanceof SegmentCaller);

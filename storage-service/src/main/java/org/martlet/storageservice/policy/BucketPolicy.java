@@ -70,9 +70,7 @@ public final class BucketPolicy {
 
   /// Whether it allows an action to a sender on any resource, perhaps under conditions.
   public boolean mayAllow(Optional<Principal> sender, Action action) {
-    return statements.stream()
-        .filter(statement -> statement.effect() == PolicyEffect.ALLOW)
-        .anyMatch(one -> one.who().include(sender) && one.actions().contains(action));
+    return statements.stream().anyMatch(one -> one.mayAllow(action) && one.who().include(sender));
   }
 
   /// Whether it may allow a user more than another one, for the sake of the name. Of the

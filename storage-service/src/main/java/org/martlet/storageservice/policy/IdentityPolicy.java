@@ -98,11 +98,15 @@ public final class IdentityPolicy {
         .judge(() -> parsed.get().statements.stream().anyMatch(wanted));
   }
 
+  /// Whether it allows an action on any resource, perhaps under conditions.
+  public boolean mayAllow(Action action) {
+    return parsed.get().statements.stream().anyMatch(one -> one.mayAllow(action));
+  }
+
   /// The buckets in which it may allow the request's action to its sender, and perhaps more.
   public List<BucketRange> bucketsAllowing(PolicyRequest request) {
     return parsed.get().statements.stream()
-        .filter(
-            one -> one.effect() == PolicyEffect.ALLOW && one.actions().contains(request.action()))
+        .filter(one -> one.mayAllow(request.action()))
         .map(Statement::resources)
         .flatMap(
             resources ->

@@ -49,7 +49,23 @@ public sealed interface Limit {
   /// targets of links and manifests.
   ///
   /// @param container null for an account's key, which opens all containers
-  record KeyScope(String account, @Nullable String container) implements Limit {
+  /// @param opensSegments whether the segments of a static large object may lie anywhere in the
+  ///     account. Whoever grants this must make sure which manifest is read
+  record KeyScope(String account, @Nullable String container, boolean opensSegments)
+      implements Limit {
+    public KeyScope(String account, @Nullable String container) {
+      this(account, container, false);
+    }
+
+    public KeyScope withSegments() {
+      return new KeyScope(account, container, true);
+    }
+
+    /// Whether it opens this object as a segment of a static large object.
+    public boolean containsSegment(ObjectPath path) {
+      return opensSegments && path.account().equals(account) && path.object() != null;
+    }
+
     public boolean contains(ObjectPath path) {
       return path.account().equals(account)
           && path.container() != null

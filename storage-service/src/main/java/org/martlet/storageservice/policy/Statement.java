@@ -87,6 +87,10 @@ record Statement(
         : resources.includeAll(request);
   }
 
+  boolean mayAllow(Action action) {
+    return effect == PolicyEffect.ALLOW && actions.contains(action);
+  }
+
   /// Whether it allows the request under all circumstances.
   boolean alwaysAllows(PolicyRequest request) {
     return effect == PolicyEffect.ALLOW

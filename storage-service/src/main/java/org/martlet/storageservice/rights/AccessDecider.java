@@ -190,7 +190,9 @@ public final class AccessDecider implements Authorizer {
               ? Optional.empty()
               : Optional.of(Rule.READ_ONLY);
       case Limit.KeyScope scope ->
-          scope.contains(effect.path()) && OF_KEYS.contains(effect.action().need())
+          (scope.contains(effect.path())
+                      || (effect.isOnSegment() && scope.containsSegment(effect.path())))
+                  && OF_KEYS.contains(effect.action().need())
               ? Optional.empty()
               : Optional.of(Rule.OUT_OF_SCOPE);
     };

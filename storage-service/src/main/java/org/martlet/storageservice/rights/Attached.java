@@ -31,7 +31,7 @@ public record Attached(
 
   /// The principal as the ACLs and policies of an account see it. Owners choose the names of their
   /// groups, so these count nowhere else.
-  Principal seenIn(String other, Principal who) {
+  public Principal seenIn(String other, Principal who) {
     return groups.isEmpty() || !other.equals(account) ? who : who.alsoIn(groups);
   }
 

@@ -22,7 +22,8 @@ import org.martlet.proxyserver.front.RequestContext;
 /// @param prefix the common prefix of all objects for which the URL is valid; empty if it is for
 ///     one object
 /// @param addresses the clients' addresses from which it is valid; empty for all
-/// @param author the sealed user with whom a share link of the console ends; empty for other URLs
+/// @param author the sealed user with whom a share link of the console ends, perhaps followed by
+///     `~` and an ETag; empty for other URLs
 /// @param path the decoded path, as in the signed text
 /// @param object the same, parsed; a container if the URL reads the front page of its website
 record TempUrl(
@@ -38,6 +39,7 @@ record TempUrl(
   private static final String PREFIX = "temp_url_prefix";
   private static final String ADDRESSES = "temp_url_ip_range";
   private static final String AUTHOR = "temp_url_user";
+  private static final String BEFORE_ETAG = "~";
 
   /// The end of the year 9999: dates in answers cannot be later.
   private static final long LAST_SECOND = 253_402_300_799L;
@@ -123,6 +125,18 @@ record TempUrl(
     } catch (DateTimeException e) {
       return OptionalLong.empty();
     }
+  }
+
+  /// The sealed user of a share link.
+  Optional<String> sealedAuthor() {
+    return author.map(text -> text.split(BEFORE_ETAG, 2)[0]);
+  }
+
+  /// The ETag of the static large object for which a share link was made, if it was made for one.
+  Optional<String> sharedEtag() {
+    return author
+        .filter(text -> text.contains(BEFORE_ETAG))
+        .map(text -> text.split(BEFORE_ETAG, 2)[1]);
   }
 
   /// Whether the URL is valid for a client with this address.

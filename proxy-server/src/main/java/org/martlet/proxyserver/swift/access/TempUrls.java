@@ -61,8 +61,7 @@ public final class TempUrls implements Filter {
       return invalid(request);
     }
     if (READING.contains(request.method())) {
-      String target = request.rawPath() + url.get().queryOfLinks(request.query());
-      return shown(request, url.get(), passOn(request, target, scope.get(), next));
+      return shown(request, url.get(), read(request, url.get(), scope.get(), next));
     }
     for (String name : LEADING_ELSEWHERE) {
       if (request.headers().contains(name)) {
@@ -71,6 +70,21 @@ public final class TempUrls implements Filter {
     }
     SelectorCheck.refuseParameters(request, "a change with a temporary URL");
     return passOn(request, request.rawPath(), scope.get(), next);
+  }
+
+  /// A share link opens segments in other containers only for the object that its user has shared,
+  /// and not for one that somebody has put in its place.
+  private Response read(RequestContext request, TempUrl url, KeyScope scope, Next next)
+      throws IOException, InterruptedException {
+    String target = request.rawPath() + url.queryOfLinks(request.query());
+    if (url.sharedEtag().isPresent()) {
+      Response shared = passOn(request, target, scope.withSegments(), next);
+      if (shared.headers().getOr("ETag", "").replace("\"", "").equals(url.sharedEtag().get())) {
+        return shared;
+      }
+      shared.body().close();
+    }
+    return passOn(request, target, scope, next);
   }
 
   private Optional<KeyScope> scope(RequestContext request, TempUrl url) {
@@ -86,7 +100,7 @@ public final class TempUrls implements Filter {
     try {
       String account = url.object().account();
       return keys.scope(url.object(), url.signature(), messages)
-          .filter(any -> url.author().map(user -> authors.test(user, account)).orElse(true));
+          .filter(any -> url.sealedAuthor().map(user -> authors.test(user, account)).orElse(true));
     } catch (Failure failure) {
       throw Failures.answer(failure);
     }
@@ -126,6 +140,10 @@ public final class TempUrls implements Filter {
         headers.set("Content-Disposition", disposition("attachment", lastName(url.path())));
       }
       headers.set("Expires", HttpDate.format(url.expires()));
+    }
+    if (url.author().isPresent()) {
+      // A share link can be ended before it expires, so caches must ask again each time.
+      headers.set("Cache-Control", "private, no-cache").remove("Expires");
     }
     return response;
   }
