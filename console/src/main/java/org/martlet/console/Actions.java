@@ -17,6 +17,7 @@ import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.json.Json;
 import org.martlet.common.json.OrEmpty;
+import org.martlet.console.Sessions.SignIn;
 import org.martlet.identity.ProviderUnavailable;
 
 /// The requests under `api/`: JSON in and out.
@@ -80,12 +81,14 @@ final class Actions {
   }
 
   /// @param entry learns who the sender is
-  Response answer(ServerRequest server, AuditEntry entry) throws HttpFault {
+  /// @param session that of the page which asks; empty if a program asks with a token of the API
+  Response answer(ServerRequest server, AuditEntry entry, Optional<SignIn> session)
+      throws HttpFault {
     if (!isFromOwnPage(server.request().headers())) {
       return told(403, "Only the console's own pages may ask this.");
     }
     try {
-      return answered(server, entry);
+      return answered(server, entry, session);
     } catch (Users.Unavailable e) {
       return told(503, Users.Unavailable.FOR_USERS);
     } catch (ProviderUnavailable e) {
@@ -95,7 +98,8 @@ final class Actions {
     }
   }
 
-  private Response answered(ServerRequest server, AuditEntry entry) throws HttpFault {
+  private Response answered(ServerRequest server, AuditEntry entry, Optional<SignIn> session)
+      throws HttpFault {
     Request request = server.request();
     if (isForTheProxy(request)) {
       return cluster.answer(server, given(server));
@@ -107,11 +111,16 @@ final class Actions {
       case "POST /api/session/arrive" -> sessions.arrive(server, given(server), entry);
       case "POST /api/session/resume" -> sessions.resume(server);
       case "POST /api/session/end" -> sessions.end(server);
-      case "POST /api/tickets" -> ticket(server, entry);
+      case "POST /api/tickets" -> ticket(server, entry, session);
       case "POST /api/links" -> link(server, entry);
       case "POST /api/expiries" -> expiries(server, entry);
       default -> told(404, "There is no such request.");
     };
+  }
+
+  /// Whether a request needs no user, because it begins, resumes or ends a session.
+  static boolean isAboutSessions(String path) {
+    return path.startsWith("/api/session/") || path.equals("/api/samples");
   }
 
   /// Whether a request is passed on to the proxy.
@@ -130,25 +139,27 @@ final class Actions {
     return user;
   }
 
-  private Response ticket(ServerRequest server, AuditEntry entry) throws HttpFault {
+  private Response ticket(ServerRequest server, AuditEntry entry, Optional<SignIn> session)
+      throws HttpFault {
     Optional<Users.User> user = user(server, entry);
     TicketRequest given = given(server).as(TicketRequest.class);
     String path = given.path();
     if (user.isEmpty()) {
       return told(401, "Sign in again.");
     }
+    SignIn holder = session.orElseGet(() -> SignIn.of(user.get()));
     if (given.zip()) {
       return FOLDER.matcher(path).matches()
-          ? ticket(user.get(), path + Tickets.ZIP)
+          ? ticket(holder, path + Tickets.ZIP)
           : told(400, "This is not the path of a folder.");
     }
     return OBJECT.matcher(path).matches()
-        ? ticket(user.get(), path)
+        ? ticket(holder, path)
         : told(400, "This is not the path of an object.");
   }
 
-  private Response ticket(Users.User user, String path) {
-    return json(200, new Url("get/" + tickets.issue(user, path) + path));
+  private Response ticket(SignIn session, String path) {
+    return json(200, new Url("get/" + tickets.issue(session, path) + path));
   }
 
   private Response link(ServerRequest server, AuditEntry entry) throws HttpFault {

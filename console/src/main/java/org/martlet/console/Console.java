@@ -2,40 +2,31 @@ package org.martlet.console;
 
 import java.net.InetAddress;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.martlet.common.audit.AuditLog;
 import org.martlet.common.http.BlockingHandlers;
-import org.martlet.common.http.Body;
 import org.martlet.common.http.Headers;
+import org.martlet.common.http.HttpFault;
 import org.martlet.common.http.HttpHandler;
-import org.martlet.common.http.PercentCoding;
-import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
 import org.martlet.common.model.ClusterSecret;
+import org.martlet.console.Sessions.SignIn;
 
 /// Handles requests to the console's port: its pages, the API for them, and `api/` for requests
 /// that only they need.
 ///
 /// Objects of users are never pages here: the API needs a token in a header, which a link cannot
-/// send, and browsers run no script from its answers. `get/` returns one object, or
-/// a ZIP of several, to everybody with a ticket for it.
+/// send, and browsers run no script from its answers, nor from [Downloads].
 ///
 /// - Threads: any.
 public final class Console implements HttpHandler {
-  private static final Pattern TICKET = Pattern.compile("/get/([A-Za-z0-9_-]{1,5000})(/v1/[^?]+)");
-  private static final Pattern SHOWN =
-      Pattern.compile("(image/(?!svg)|audio/|video/|text/plain\\b|application/pdf(;|$)).*");
-
   /// The value that is stored with the object. The page sends it back when it changes other fields,
   /// because a POST replaces all of them.
   private static final String STORED_CACHE_CONTROL = "X-Martlet-Cache-Control";
@@ -46,6 +37,9 @@ public final class Console implements HttpHandler {
           "/(v1|s3)/.*|/info|/api/v1/(users|groups|password|keys|policies|policy-warnings|access|buckets|identity|audit|cluster|jobs|mirrors|usage)(/.*)?",
           Pattern.DOTALL);
 
+  private static final Pattern STATE_OF_CLUSTER = Pattern.compile("/api/v1/(cluster/[a-z-]+|jobs)");
+
+  private static final String TOKEN = "X-Auth-Token";
   private static final String NOTHING_RUNS = "sandbox; default-src 'none'";
 
   /// Fields that belong to the console or to other pages, not to the API.
@@ -55,8 +49,9 @@ public final class Console implements HttpHandler {
   private final ConsoleSettings settings;
   private final HttpHandler api;
   private final Users users;
-  private final Tickets tickets;
-  private final HttpHandler actions;
+  private final Sessions sessions;
+  private final Actions actions;
+  private final Downloads downloads;
   private final Executor threads;
   private final ConsoleAudit audit;
 
@@ -78,10 +73,10 @@ public final class Console implements HttpHandler {
     this.threads = process.threads();
     this.api = api;
     this.users = users;
-    this.tickets = new Tickets(users, secret, clock);
-    Actions made =
-        new Actions(settings, users, new Sessions(users, secret, clock), tickets, api, clock);
-    this.actions = BlockingHandlers.on(threads, server -> audit.answer(server, made));
+    this.sessions = new Sessions(users, secret, clock);
+    Tickets tickets = new Tickets(users, secret, clock);
+    this.actions = new Actions(settings, users, sessions, tickets, api, clock);
+    this.downloads = new Downloads(api, users, tickets, audit, threads);
   }
 
   @Override
@@ -93,19 +88,61 @@ public final class Console implements HttpHandler {
     }
     ServerRequest server = ApiRequest.through(settings.trustedProxies(), received);
     String path = server.request().rawPath();
-    if (OF_THE_PROXY.matcher(path).matches()) {
-      return toApi(server, path);
+    if (path.startsWith(Downloads.PATH)) {
+      return withUsers(server, asked -> guarded(downloads.answer(asked)));
     }
-    if (path.startsWith("/api/")) {
-      return actions.handle(server);
+    if (!path.startsWith("/api/") && !OF_THE_PROXY.matcher(path).matches()) {
+      return done(site.answer(server.request(), path.substring(Math.min(1, path.length()))));
     }
-    Matcher ticket = TICKET.matcher(path);
-    return ticket.matches()
-        ? BlockingHandlers.on(
-                threads,
-                asked -> BlockingHandlers.await(byTicket(asked, ticket.group(1), ticket.group(2))))
-            .handle(server)
-        : done(site.answer(server.request(), path.substring(Math.min(1, path.length()))));
+    String token = server.request().headers().getOr(TOKEN, "");
+    return Sessions.isPageToken(token) && !Actions.isAboutSessions(path)
+        ? withUsers(server, asked -> inSession(asked, token))
+        : route(server, Optional.empty());
+  }
+
+  /// Runs a handler that looks up users, and so may block or be refused.
+  private CompletableFuture<Response> withUsers(
+      ServerRequest server, BlockingHandlers.Blocking handler) {
+    return BlockingHandlers.on(
+            threads,
+            asked -> {
+              try {
+                return handler.handle(asked);
+              } catch (Users.Unavailable e) {
+                return Response.text(503, Users.Unavailable.FOR_USERS + "\n");
+              } catch (Users.Refusal e) {
+                return audit.refuse(asked, e.status, e.getMessage() + "\n");
+              }
+            })
+        .handle(server);
+  }
+
+  /// Answers a page's request as if it had a token of the API.
+  private Response inSession(ServerRequest server, String pageToken) throws HttpFault {
+    Request request = server.request();
+    boolean looksAtCluster =
+        request.method().equals("GET") && STATE_OF_CLUSTER.matcher(request.rawPath()).matches();
+    Optional<SignIn> session =
+        looksAtCluster ? sessions.ofPageTokenInOutage(pageToken) : sessions.ofPageToken(pageToken);
+    if (session.isEmpty()) {
+      return audit.refuse(server, 401, "The session has ended. Sign in again.\n");
+    }
+    Users.User user = session.get().user();
+    String token =
+        user.pass()
+            .map(pass -> pass.token().reveal())
+            .orElseGet(() -> users.token(user, Users.TOKEN_LIFE));
+    Headers headers = request.headers().copy().set(TOKEN, token);
+    Request signed = new Request(request.method(), request.target(), headers, request.body());
+    return BlockingHandlers.await(route(new ApiRequest(server, signed), session));
+  }
+
+  private CompletableFuture<Response> route(ServerRequest server, Optional<SignIn> session) {
+    String path = server.request().rawPath();
+    return OF_THE_PROXY.matcher(path).matches()
+        ? toApi(server, path)
+        : BlockingHandlers.on(threads, asked -> audit.answer(asked, actions, session))
+            .handle(server);
   }
 
   private boolean isLetIn(ServerRequest server) {
@@ -118,7 +155,7 @@ public final class Console implements HttpHandler {
 
   private CompletableFuture<Response> toApi(ServerRequest server, String path) {
     Request request = server.request();
-    if (!path.equals("/info") && !request.headers().contains("X-Auth-Token")) {
+    if (!path.equals("/info") && !request.headers().contains(TOKEN)) {
       return done(audit.refuse(server, 401, "Here a request needs an X-Auth-Token.\n"));
     }
     Headers headers = new Headers();
@@ -130,88 +167,8 @@ public final class Console implements HttpHandler {
                 headers.add(name, value);
               }
             });
-    return ask(server, new Request(request.method(), request.target(), headers, request.body()))
-        .thenApply(Console::guarded);
-  }
-
-  private CompletableFuture<Response> byTicket(ServerRequest server, String ticket, String path) {
-    Request request = server.request();
-    boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
-    QueryString query = QueryString.parse(request.rawQuery());
-    boolean isZip = query.contains("zip");
-    Optional<Supplier<String>> tokens;
-    try {
-      tokens = tickets.user(ticket, isZip ? path + Tickets.ZIP : path).map(this::tokens);
-    } catch (Users.Unavailable e) {
-      return done(Response.text(503, Users.Unavailable.FOR_USERS + "\n"));
-    } catch (Users.Refusal e) {
-      return done(audit.refuse(server, e.status, e.getMessage() + "\n"));
-    }
-    if (tokens.isEmpty() || !reads) {
-      return done(audit.refuse(server, 403, "This link is over. Go back to the console.\n"));
-    }
-    if (isZip) {
-      List<String> chosen = query.all("only");
-      return BlockingHandlers.on(
-              threads, asked -> zip(asked, () -> signed(request, tokens.get()), path, chosen))
-          .handle(server)
-          .thenApply(Console::guarded);
-    }
-    Headers headers = signed(request, tokens.get());
-    for (String name : Set.of("Range", "If-Range", "If-None-Match", "If-Modified-Since")) {
-      String value = request.headers().get(name);
-      if (value != null) {
-        headers.add(name, value);
-      }
-    }
-    String version = query.get("version-id");
-    String target = version == null ? path : path + "?version-id=" + PercentCoding.encode(version);
-    boolean shown = query.contains("shown");
-    return ask(server, new Request(request.method(), target, headers, Body.empty()))
-        .thenApply(response -> named(guarded(response), path, shown));
-  }
-
-  /// Tokens for one download, which stay on the server. A ZIP may take longer than a session lasts.
-  private Supplier<String> tokens(Users.User user) {
-    if (user.pass().isEmpty()) {
-      return () -> users.token(user, Users.TOKEN_LIFE);
-    }
-    String token = users.token(user, Tickets.LIFE);
-    return () -> token;
-  }
-
-  /// The fields of a request to the API as a user.
-  private static Headers signed(Request from, Supplier<String> tokens) {
-    Headers headers =
-        Headers.of("X-Auth-Token", tokens.get())
-            .add("Host", from.headers().getOr("Host", "localhost"));
-    ApiRequest.copyForwarded(from.headers(), headers);
-    return headers;
-  }
-
-  /// @param folder its path, percent-encoded; its name is one part, and may be empty
-  private Response zip(
-      ServerRequest from, Supplier<Headers> headers, String folder, List<String> chosen) {
-    int slash = folder.lastIndexOf('/');
-    String container = folder.substring(0, slash);
-    String name = PercentCoding.decodeLeniently(folder.substring(slash + 1));
-    String last = chosen.size() == 1 ? chosen.getFirst() : name;
-    String title =
-        last.isEmpty()
-            ? container.substring(container.lastIndexOf('/') + 1)
-            : PercentCoding.encode(lastPart(last));
-    return FolderZip.answer(
-        new ZipFiles(api, from, headers, container, name, chosen), title, threads);
-  }
-
-  /// The last part of a name, with or without a slash at its end.
-  private static String lastPart(String name) {
-    String whole = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
-    return whole.substring(whole.lastIndexOf('/') + 1);
-  }
-
-  private CompletableFuture<Response> ask(ServerRequest server, Request request) {
-    return api.handle(new ApiRequest(server, request));
+    Request passed = new Request(request.method(), request.target(), headers, request.body());
+    return api.handle(new ApiRequest(server, passed)).thenApply(Console::guarded);
   }
 
   /// Makes sure that browsers run nothing from this answer, and that keys of temporary URLs stay on
@@ -231,18 +188,6 @@ public final class Console implements HttpHandler {
         .remove("X-Container-Sync-Key")
         .remove("X-Account-Meta-Temp-URL-Key")
         .remove("X-Account-Meta-Temp-URL-Key-2");
-    return response;
-  }
-
-  private static Response named(Response response, String path, boolean shown) {
-    boolean inline = shown && SHOWN.matcher(response.headers().getOr("Content-Type", "")).matches();
-    String name = PercentCoding.decodeLeniently(path);
-    String last = name.substring(name.lastIndexOf('/') + 1);
-    response
-        .headers()
-        .set(
-            "Content-Disposition",
-            inline ? "inline" : "attachment; filename*=UTF-8''" + PercentCoding.encode(last));
     return response;
   }
 

@@ -1,5 +1,6 @@
 package org.martlet.console;
 
+import java.util.Optional;
 import java.util.Set;
 import org.martlet.common.audit.AuditEntry;
 import org.martlet.common.audit.AuditEntry.Field;
@@ -25,12 +26,13 @@ final class ConsoleAudit {
   }
 
   /// Has a request under `api/` answered; blocks.
-  Response answer(ServerRequest server, Actions actions) throws HttpFault {
+  Response answer(ServerRequest server, Actions actions, Optional<Sessions.SignIn> session)
+      throws HttpFault {
     String posted = server.request().method().equals("POST") ? server.request().rawPath() : "";
     boolean logsIn = LOG_INS.contains(posted);
 
     AuditEntry entry = entry(logsIn ? Kind.LOGIN : Kind.REFUSAL, server);
-    Response response = actions.answer(server, entry);
+    Response response = actions.answer(server, entry, session);
     if (logsIn) {
       entry.action("console:LogIn");
     } else if (!AuditEntry.isRefusal(response.status())

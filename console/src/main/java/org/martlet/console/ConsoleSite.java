@@ -67,7 +67,7 @@ final class ConsoleSite {
         "default-src 'none'; script-src 'self' 'sha256-"
             + Base64.getEncoder().encodeToString(hash)
             + "'; style-src 'self'; font-src 'self'; img-src 'self' blob:; media-src 'self';"
-            + " connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'none';"
+            + " connect-src 'self'; worker-src 'self'; base-uri 'none'; form-action 'self';"
             + " frame-ancestors 'none'; require-trusted-types-for 'script';"
             + " trusted-types martlet";
   }

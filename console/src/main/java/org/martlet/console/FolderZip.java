@@ -1,12 +1,12 @@
 package org.martlet.console;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
@@ -38,7 +38,7 @@ final class FolderZip implements ProducedBody.Source {
   private final ZipFiles files;
   private final ByteArrayOutputStream made = new ByteArrayOutputStream(2 * BUFFER);
   private final ZipOutputStream zip = new LargeBuffer(made);
-  private final Set<String> names = new HashSet<>();
+  private final Multiset<String> names = HashMultiset.create();
   private @Nullable BlockingBody open;
   private boolean over;
 
@@ -147,14 +147,23 @@ final class FolderZip implements ProducedBody.Source {
     zip.putNextEntry(entry);
   }
 
-  /// The name in the ZIP. No other file there has it, also where case does not count.
+  /// The name in the ZIP. No other file there has it, also where case does not count: the second
+  /// one gets a number, and stays in its folder.
   private String unused(String name) {
     String safe = safe(name);
+    int begin = safe.lastIndexOf('/') + 1;
+    int dot = safe.indexOf('.', begin + 1);
+    int end = dot < 0 ? safe.length() : dot;
     String candidate = safe;
-    for (int i = 2; !names.add(candidate.toLowerCase(Locale.ROOT)); i++) {
-      candidate = i + " " + safe;
+    for (int earlier = take(safe); earlier > 0; earlier = take(candidate) == 0 ? 0 : take(safe)) {
+      candidate = safe.substring(0, end) + " (" + (earlier + 1) + ")" + safe.substring(end);
     }
     return candidate;
+  }
+
+  /// @return how often the name was taken before
+  private int take(String name) {
+    return names.add(name.toLowerCase(Locale.ROOT), 1);
   }
 
   /// Without parts such as "..", by which a file would leave the folder when the ZIP is unpacked.

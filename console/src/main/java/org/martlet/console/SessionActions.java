@@ -7,14 +7,13 @@ import static org.martlet.console.Actions.told;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.martlet.common.audit.AuditEntry;
-import org.martlet.common.config.Secret;
 import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
@@ -59,6 +58,10 @@ final class SessionActions {
 
   /// @param place where the page was before a sign-on
   /// @param seconds how long the token is valid
+  /// @param operator whether the user sees the cluster
+  /// @param managesCluster whether the user may also change it, and all accounts
+  /// @param owner whether the user owns `account`
+  /// @param createsBuckets whether the user may be able to create buckets there
   @JsonInclude(NON_NULL)
   private record Session(
       @Nullable String place,
@@ -69,6 +72,9 @@ final class SessionActions {
       String token,
       long seconds,
       boolean operator,
+      boolean managesCluster,
+      boolean owner,
+      boolean createsBuckets,
       String url,
       boolean external,
       ClientEndpoints.Shown endpoints) {}
@@ -88,7 +94,7 @@ final class SessionActions {
     String name = "user " + login.substring(0, Math.min(login.length(), LONGEST_LOGIN));
     long pause = attempts.pause(name, address);
     if (pause > 0) {
-      Response busy = told(429, "Too many wrong keys. Try again in " + pause + " s.");
+      Response busy = told(429, "Too many wrong passwords. Try again in " + pause + " s.");
       busy.headers().set("Retry-After", pause);
       return busy;
     }
@@ -97,7 +103,7 @@ final class SessionActions {
     if (user.isEmpty()) {
       attempts.failed(name, address);
       users.refused();
-      return told(401, "User or key is wrong.");
+      return told(401, "The user name or the password is wrong.");
     }
     attempts.succeeded(name, address);
     entry.set(AuditEntry.Field.USER, user.get().login());
@@ -142,18 +148,22 @@ final class SessionActions {
           // The session may have been revoked while the provider was asked.
           .filter(arrival -> sessions.resume(sessions.cookie(found.get())).isPresent())
           .map(arrival -> arrived(server, found.get().id(), arrival, null))
-          .orElseGet(() -> session(server, user, null));
+          .orElseGet(() -> session(server, found.get(), null));
     } catch (Users.Refusal e) {
       return withoutCookies(server, json(200, Map.of()));
     }
   }
 
-  /// This browser loses its cookies even if the cluster cannot end their copies.
+  /// This browser loses its cookies even if the cluster cannot end their copies. The page's token
+  /// can be of another session than the cookie, if somebody has signed in in another tab.
   Response end(ServerRequest server) {
     try {
-      Cookie.SESSION
-          .read(server, sessions::resume)
-          .ifPresent(found -> users.signOut(found.id(), clock.instant().plus(Sessions.LIFE)));
+      String token = server.request().headers().getOr("X-Auth-Token", "");
+      Stream.of(Cookie.SESSION.read(server, sessions::resume), sessions.ofPageToken(token))
+          .flatMap(Optional::stream)
+          .map(SignIn::id)
+          .distinct()
+          .forEach(id -> users.signOut(id, clock.instant().plus(Sessions.LIFE)));
       return withoutCookies(server, json(200, Map.of()));
     } catch (Users.Unavailable e) {
       return withoutCookies(server, told(503, NOT_RECORDED));
@@ -174,34 +184,34 @@ final class SessionActions {
   }
 
   private Response begun(ServerRequest server, SignIn signIn, @Nullable String place) {
-    Response response = session(server, signIn.user(), place);
+    Response response = session(server, signIn, place);
     Cookie.SESSION.set(response, sessions.cookie(signIn), isSecure(server));
     return response;
   }
 
-  /// An external user gets no new token here: only the provider can prolong that session.
-  private Response session(ServerRequest server, Users.User user, @Nullable String place) {
-    Instant now = clock.instant();
-    Users.Pass pass =
+  /// The token of an external user ends with the pass: only the provider can prolong that session.
+  private Response session(ServerRequest server, SignIn signIn, @Nullable String place) {
+    Users.User user = signIn.user();
+    Duration life =
         user.pass()
-            .orElseGet(
-                () ->
-                    new Users.Pass(
-                        new Secret(users.token(user, Users.TOKEN_LIFE)),
-                        now.plus(Users.TOKEN_LIFE),
-                        user.login()));
+            .map(pass -> Duration.between(clock.instant(), pass.expires()))
+            .orElse(Users.TOKEN_LIFE);
+    boolean owns = user.groups().contains(user.account());
     String host = ConsoleSettings.host(server.request());
     return json(
         200,
         new Session(
             place,
             user.login(),
-            pass.name(),
+            user.pass().map(Users.Pass::name).orElse(user.login()),
             user.account(),
             users.accountPrefixes(),
-            pass.token().reveal(),
-            Duration.between(now, pass.expires()).toSeconds(),
+            sessions.pageToken(signIn),
+            life.toSeconds(),
             user.isOperator(),
+            user.groups().contains(".reseller_admin"),
+            owns,
+            owns || users.mayCreateBuckets(user),
             settings.clientUrl(server.request()),
             user.pass().isPresent(),
             settings.endpoints().shown(settings, host, isSecure(server))));

@@ -8,41 +8,70 @@ import org.martlet.common.model.ClusterSecret;
 
 /// Knows who is signed in. A session is a text in a cookie, which every proxy of the cluster
 /// accepts. It is valid for twelve hours, until the user signs out, and as long as the user's key
-/// does not change. It is only good for getting tokens, which live for an hour.
+/// does not change. It is only good for getting page tokens.
 ///
-/// - Shape: a random id, a dot, and the user's seal for that id. A renewal keeps the id, so signing
-///   out also ends the copies of a cookie that were renewed elsewhere.
+/// A page token lives for an hour, and ends with its session. Only the console accepts it: for each
+/// request, it makes a token of the API, which stays on the server.
+///
 /// - Errors: [Users.Unavailable] if the cluster does not answer.
 /// - Threads: any; blocks.
 final class Sessions {
   static final Duration LIFE = Duration.ofHours(12);
 
-  private final UserSeals seals;
-  private final Users users;
+  private static final String PAGE_TOKEN = "session.";
 
+  private final SessionSeals cookies;
+  private final SessionSeals tokens;
+
+  /// A renewal keeps the id, so signing out also ends the copies of a cookie that were renewed
+  /// elsewhere.
   record SignIn(String id, Users.User user) {
+    static final int ID_LENGTH = 36;
+
     static SignIn of(Users.User user) {
       return new SignIn(UUID.randomUUID().toString(), user);
     }
   }
 
   Sessions(Users users, ClusterSecret secret, InstantSource clock) {
-    this.seals = new UserSeals("martlet console sessions", LIFE, users, secret, clock);
-    this.users = users;
+    this.cookies =
+        new SessionSeals(new UserSeals("martlet console sessions", LIFE, users, secret, clock));
+    this.tokens =
+        new SessionSeals(
+            new UserSeals("martlet console page tokens", Users.TOKEN_LIFE, users, secret, clock));
   }
 
   String cookie(SignIn session) {
-    return session.id + "." + seals.issue(session.user, session.id);
+    return cookies.issue(session, "");
   }
 
   /// The session of a cookie, if it is valid.
   Optional<SignIn> resume(String cookie) {
-    String[] parts = cookie.split("\\.", 2);
-    return parts.length < 2 || parts[0].isEmpty()
-        ? Optional.empty()
-        : seals
-            .user(parts[1], parts[0])
-            .filter(user -> !users.hasSignedOut(parts[0]))
-            .map(user -> new SignIn(parts[0], user));
+    return cookies.session(cookie, "");
+  }
+
+  String pageToken(SignIn session) {
+    return PAGE_TOKEN + tokens.issue(session, "");
+  }
+
+  static boolean isPageToken(String token) {
+    return token.startsWith(PAGE_TOKEN);
+  }
+
+  /// The session of a page token, if it is valid.
+  Optional<SignIn> ofPageToken(String token) {
+    return isPageToken(token)
+        ? tokens.session(token.substring(PAGE_TOKEN.length()), "")
+        : Optional.empty();
+  }
+
+  /// The session of a page token for a look at the cluster's state. Operators need that look most
+  /// while the cluster cannot tell who has signed out, so the token counts as valid then.
+  Optional<SignIn> ofPageTokenInOutage(String token) {
+    try {
+      return ofPageToken(token);
+    } catch (Users.Unavailable e) {
+      return tokens.evenIfSignedOut(token.substring(PAGE_TOKEN.length()), "");
+    }
   }
 }

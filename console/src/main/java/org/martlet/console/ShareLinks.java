@@ -39,6 +39,7 @@ final class ShareLinks {
   /// @param path of the object, percent-encoded
   /// @param expires seconds since the epoch
   /// @return path and query; empty if the user has no right to it
+  /// @throws Users.Refusal if the link would not work
   Optional<String> link(
       ServerRequest from, String author, String container, String path, long expires, boolean shown)
       throws HttpFault {
@@ -53,16 +54,48 @@ final class ShareLinks {
       key = key(from, token, container);
     }
     String name = PercentCoding.decodeLeniently(path);
-    String signed = "user=" + author + "\nGET\n" + expires + "\n" + name;
-    return key.map(
-        secret ->
-            (DOTS.matcher(name).find() ? path : PercentCoding.encodePath(name))
-                + "?temp_url_sig="
-                + hmac(secret, signed)
-                + "&temp_url_expires="
-                + expires
-                + ("&temp_url_user=" + author)
-                + (shown ? "&inline" : ""));
+    String user = author + etagOfLargeObject(from, token, path).map("~"::concat).orElse("");
+    String signed = "user=" + user + "\nGET\n" + expires + "\n" + name;
+    Optional<String> link =
+        key.map(
+            secret ->
+                (DOTS.matcher(name).find() ? path : PercentCoding.encodePath(name))
+                    + "?temp_url_sig="
+                    + hmac(secret, signed)
+                    + "&temp_url_expires="
+                    + expires
+                    + ("&temp_url_user=" + PercentCoding.encode(user))
+                    + (shown ? "&inline" : ""));
+    if (link.isPresent()) {
+      mustWork(from, link.get());
+    }
+    return link;
+  }
+
+  /// With it, a link reaches the segments of a static large object in other buckets.
+  private Optional<String> etagOfLargeObject(ServerRequest from, String token, String path)
+      throws HttpFault {
+    Headers head = ask(from, "HEAD", path, Headers.of("X-Auth-Token", token)).headers();
+    return Optional.ofNullable(head.get("ETag"))
+        .filter(_ -> head.contains("X-Static-Large-Object"))
+        .map(etag -> etag.replace("\"", ""));
+  }
+
+  /// Reads the first byte as a stranger would. An empty file has none.
+  private void mustWork(ServerRequest from, String link) throws HttpFault {
+    int status = ask(from, "GET", link, Headers.of("Range", "bytes=0-0")).status();
+    if (status < 300 || status == 416) {
+      return;
+    }
+    throw switch (status) {
+      case 404 -> new Users.Refusal(404, "This file no longer exists.");
+      case 400, 401, 403, 409 ->
+          new Users.Refusal(
+              409,
+              "A link cannot read this file (%d). A policy may deny it, its key may be missing, or it may refer to another bucket: then share a copy of it."
+                  .formatted(status));
+      default -> new Users.Refusal(503, "The file cannot be read now. Try again in a moment.");
+    };
   }
 
   private Optional<String> key(ServerRequest from, String token, String container)

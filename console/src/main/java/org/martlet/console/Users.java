@@ -86,6 +86,9 @@ public interface Users {
   /// The value of `temp_url_user`, by which a share link to an account's object ends with its user.
   String linkAuthor(User user, String account);
 
+  /// Whether any rule may let the user create buckets in the user's own account; also true if that is unknown now.
+  boolean mayCreateBuckets(User user);
+
   /// Ends a session at all proxies, and remembers that until it would have ended anyway.
   void signOut(String session, Instant until);
 

@@ -101,7 +101,7 @@ class ConsoleTest {
     Response response = ask("POST", "/api/session/start", RIGHT);
     assertThat(response.status()).isEqualTo(200);
     JsonNode session = json(response);
-    assertThat(session.path("token").asString("")).isEqualTo("token of a:b");
+    assertThat(session.path("token").asString("")).doesNotContain("token of");
     assertThat(session.path("url").asString("")).isEqualTo("http://files.example:8080");
     assertThat(session.path("operator").asBoolean(true)).isFalse();
     String cookie = response.headers().getOr("Set-Cookie", "");
@@ -328,6 +328,47 @@ class ConsoleTest {
   }
 
   @Test
+  void signingOutEndsTheTokensAndTicketsOfThatSessionAtEveryProxy() {
+    String token = json(ask("POST", "/api/session/start", RIGHT)).path("token").asString("");
+    String other = json(ask("POST", "/api/session/start", RIGHT)).path("token").asString("");
+    String path = "{\"path\":\"/v1/AUTH_a/c/o\"}";
+    String ticket =
+        "/"
+            + json(ask("POST", "/api/tickets", path, "X-Auth-Token", token))
+                .path("url")
+                .asString("");
+    assertThat(send("GET", "/v1/AUTH_a", "", "X-Auth-Token", token).status()).isEqualTo(200);
+    assertThat(asked.getLast().headers().get("X-Auth-Token")).isEqualTo("token of a:b");
+    assertThat(send("GET", ticket, "").status()).isEqualTo(200);
+
+    ask("POST", "/api/session/end", "", "X-Auth-Token", token);
+
+    console = console();
+    asked.clear();
+    for (String target : List.of("/v1/AUTH_a", "/s3/AUTH_a/c", "/api/v1/cluster/status")) {
+      assertThat(send("GET", target, "", "X-Auth-Token", token).status()).isEqualTo(401);
+    }
+    assertThat(ask("POST", "/api/tickets", path, "X-Auth-Token", token).status()).isEqualTo(401);
+    assertThat(send("GET", ticket, "").status()).isEqualTo(403);
+    assertThat(asked).isEmpty();
+    assertThat(send("GET", "/v1/AUTH_a", "", "X-Auth-Token", other).status()).isEqualTo(200);
+  }
+
+  @Test
+  void whileSignOutsAreUnknownAPageSeesOnlyTheStateOfTheCluster() {
+    String token = json(ask("POST", "/api/session/start", RIGHT)).path("token").asString("");
+    users.lacksSignOuts = true;
+
+    assertThat(send("GET", "/api/v1/cluster/status", "", "X-Auth-Token", token).status())
+        .isEqualTo(200);
+    assertThat(send("POST", "/api/v1/cluster/apply", "", "X-Auth-Token", token).status())
+        .isEqualTo(503);
+    assertThat(send("GET", "/v1/AUTH_a", "", "X-Auth-Token", token).status()).isEqualTo(503);
+    assertThat(send("GET", "/api/v1/cluster/status", "", "X-Auth-Token", token + "x").status())
+        .isEqualTo(401);
+  }
+
+  @Test
   void behindAProxyWrongKeysSlowDownOnlyWhoSentThem() {
     console = console("10.0.0.9");
     for (int i = 0; i < 5; i++) {
@@ -358,7 +399,7 @@ class ConsoleTest {
     send("GET", "/v1/AUTH_a/c/o", "", headers);
     ask("POST", "/api/links", path.formatted(until), headers);
     assertThat(came)
-        .hasSize(3)
+        .hasSize(5)
         .allSatisfy(
             request -> {
               assertThat(request.remoteAddress().getHostString()).isEqualTo("192.0.2.1");

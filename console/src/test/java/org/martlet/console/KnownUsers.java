@@ -17,6 +17,7 @@ final class KnownUsers implements Users {
   private final Set<String> signedOut = ConcurrentHashMap.newKeySet();
   int refused;
   boolean isDown;
+  boolean lacksSignOuts;
 
   KnownUsers with(String login, String key, String... groups) {
     users.put(
@@ -59,12 +60,20 @@ final class KnownUsers implements Users {
   }
 
   @Override
+  public boolean mayCreateBuckets(User user) {
+    return false;
+  }
+
+  @Override
   public void signOut(String session, Instant until) {
     signedOut.add(session);
   }
 
   @Override
   public boolean hasSignedOut(String session) {
+    if (lacksSignOuts) {
+      throw new Unavailable();
+    }
     return signedOut.contains(session);
   }
 

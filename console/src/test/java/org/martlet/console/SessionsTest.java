@@ -50,7 +50,7 @@ class SessionsTest {
   void ticketsAreForOnePathAndSomeHours() {
     Tickets tickets = new Tickets(users, secret, clock);
     Users.User user = users.find("a:b").orElseThrow();
-    String ticket = tickets.issue(user, "/v1/AUTH_a/c/o");
+    String ticket = tickets.issue(Sessions.SignIn.of(user), "/v1/AUTH_a/c/o");
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/o")).contains(user);
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/p")).isEmpty();
     assertThat(tickets.user("B" + ticket.substring(1), "/v1/AUTH_a/c/o")).isEmpty();
@@ -63,7 +63,8 @@ class SessionsTest {
   @Test
   void aNewUserOfTheSameNameInheritsNoTicket() {
     Tickets tickets = new Tickets(users, secret, clock);
-    String ticket = tickets.issue(users.find("a:b").orElseThrow(), "/v1/AUTH_a/c/o");
+    String ticket =
+        tickets.issue(Sessions.SignIn.of(users.find("a:b").orElseThrow()), "/v1/AUTH_a/c/o");
     users.with("a:b", "another person's");
     assertThat(tickets.user(ticket, "/v1/AUTH_a/c/o")).isEmpty();
   }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.martlet.console.Users;
@@ -18,24 +19,28 @@ import org.martlet.proxyserver.auth.Identity;
 import org.martlet.proxyserver.auth.KnownUser;
 import org.martlet.proxyserver.auth.PasswordGuesses;
 import org.martlet.proxyserver.auth.ReloadableAuth;
+import org.martlet.proxyserver.auth.federation.Federation;
 import org.martlet.proxyserver.auth.federation.LinkAuthors;
 import org.martlet.proxyserver.auth.keys.AccessKeys;
 import org.martlet.proxyserver.auth.session.Revocations;
 import org.martlet.proxyserver.auth.session.SessionTokens;
 import org.martlet.proxyserver.front.ApiException;
 import org.martlet.storageservice.container.Failure;
+import org.martlet.storageservice.policy.Principal;
 import org.martlet.storageservice.seal.SealingKeys;
 
 /// The proxy's users, for the console.
 ///
 /// @param keys finds an access key by its id
+/// @param createsBuckets tells whether a user may create buckets in an account
 record ConsoleUsers(
     ReloadableAuth auth,
     FederatedUsers external,
     PasswordGuesses guesses,
     Function<String, Optional<AccessKeys.Signing>> keys,
     Revocations revocations,
-    LinkAuthors authors)
+    LinkAuthors authors,
+    BiPredicate<Principal, String> createsBuckets)
     implements Users {
   static ConsoleUsers of(ProxyServer proxy, SealingKeys keys) {
     return new ConsoleUsers(
@@ -44,7 +49,8 @@ record ConsoleUsers(
         proxy.guesses(),
         proxy.accessKeys()::find,
         proxy.revocations(),
-        proxy.linkAuthors());
+        proxy.linkAuthors(),
+        proxy::mayCreateBuckets);
   }
 
   @Override
@@ -121,6 +127,24 @@ record ConsoleUsers(
   @Override
   public String linkAuthor(User user, String account) {
     return reached(() -> authors.seal(user.login(), account));
+  }
+
+  @Override
+  public boolean mayCreateBuckets(User user) {
+    try {
+      return principal(user).filter(who -> createsBuckets.test(who, user.account())).isPresent();
+    } catch (Failure | ApiException unknown) {
+      return true;
+    }
+  }
+
+  private Optional<Principal> principal(User user) {
+    return user.pass().isPresent()
+        ? external
+            .federation()
+            .holder(user.pass().get().token().reveal())
+            .map(Federation.Holder::principal)
+        : auth.user(user.login()).map(known -> auth.principal(known.identity()));
   }
 
   @Override

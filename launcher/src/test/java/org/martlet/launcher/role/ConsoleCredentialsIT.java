@@ -49,7 +49,15 @@ class ConsoleCredentialsIT {
     machine = TestMachine.first(root, 1, toml -> toml.set("listen", "drain_grace", "0 s"));
     api = UserApi.asCluster(machine.home.clusterFile());
     api.createUser("team:boss", OWNER, Optional.of(PASSWORD));
-    String token = field(signIn("team:boss"), "token");
+    String token =
+        api.proxy()
+            .send(
+                new Call("GET", "/auth/v1.0")
+                    .with("X-Auth-User", "team:boss")
+                    .with("X-Auth-Key", PASSWORD))
+            .headers()
+            .firstValue("X-Auth-Token")
+            .orElseThrow();
     api.proxy().send(new Call("PUT", "/v1/AUTH_team/c").with("X-Auth-Token", token));
     api.proxy().send(new Call("PUT", OBJECT).with("X-Auth-Token", token));
   }

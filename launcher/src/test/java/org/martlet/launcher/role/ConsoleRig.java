@@ -103,7 +103,8 @@ final class ConsoleRig {
             new PasswordGuesses(clock, random),
             id -> Optional.empty(),
             revocations,
-            authors);
+            authors,
+            (_, _) -> false);
     HttpHandler admin = adminApi(clock);
     HttpHandler api =
         server ->

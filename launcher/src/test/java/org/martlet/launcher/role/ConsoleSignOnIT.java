@@ -127,7 +127,7 @@ class ConsoleSignOnIT {
             "login [console:LogIn] " + ANN + " -",
             "refusal [ring:Push] " + ANN + " -");
     assertThat(rig.audited.toString())
-        .contains("User or key is wrong")
+        .contains("The user name or the password is wrong")
         .doesNotContain("hush", token, QueryString.parse(back.get("query")).get("code"));
   }
 
@@ -137,7 +137,7 @@ class ConsoleSignOnIT {
     assertThat(Stream.of("user", "name", "account", "place").map(session::get))
         .containsExactly(ANN, "ann", "AUTH_photos", "#/files/a/");
     assertThat(browser.cookies).containsOnlyKeys("martlet-session", "martlet-renewal");
-    assertThat(resumeAfter(9).get("token")).isEqualTo(session.get("token"));
+    assertThat(resumeAfter(9).get("seconds")).as("not renewed yet").isEqualTo("3060");
     for (String place : List.of("//other.example/", "#/" + "x".repeat(5000))) {
       assertThat(browser.post("session/arrive", visit(place)).text()).contains("\"place\":\"\"");
     }
@@ -325,7 +325,7 @@ class ConsoleSignOnIT {
     String url = browser.post("tickets", Map.of("path", "/v1/a/c/o")).get("url");
     String zip = browser.post("tickets", Map.of("path", "/v1/a/c/", "zip", true)).get("url");
     String ticket = url.split("/")[1];
-    assertThat(ticket + new String(Base64.getUrlDecoder().decode(ticket), UTF_8))
+    assertThat(ticket + new String(Base64.getUrlDecoder().decode(ticket.split("\\.")[1]), UTF_8))
         .doesNotContain(token);
     browser.cookies.put("martlet-session", ticket);
     assertThat(resumeAfter(59).text()).isEqualTo("{}");
