@@ -1,11 +1,14 @@
 // Sends requests to the server. Only this module has the token; after a reload, it gets a new one.
 import { shown } from './words.js';
 
-const LONGEST_URL = 7000;
+const LONGEST_URL = 7000, LONGEST_FORM = 2 ** 21;
 const RENEWAL_SECONDS = 300;
 let session = null;
 let renewal = 0;
 const watchers = new Set();
+// Tells the other tabs that the cookie has changed.
+const tabs = new BroadcastChannel('martlet-session');
+tabs.onmessage = () => resume().catch(() => {});
 
 export const who = () => session;
 export const onSession = watcher => { watchers.add(watcher); return () => watchers.delete(watcher); };
@@ -14,12 +17,12 @@ export class Refusal extends Error {
   constructor(status, message) { super(message); this.status = status; }
 }
 
-function enter(given) {
+function enter(given, reason = '') {
   session = given;
   clearInterval(renewal);
   // Long before the token ends, because a laptop may sleep meanwhile, and a provider ends sessions that are idle.
   if (given) renewal = setInterval(() => resume().catch(() => {}), Math.min(RENEWAL_SECONDS, given.seconds + 5) * 1000);
-  watchers.forEach(watcher => watcher(given));
+  watchers.forEach(watcher => watcher(given, reason));
   return given;
 }
 
@@ -44,7 +47,11 @@ export async function action(method, path, content, again = true) {
 }
 
 export const offers = () => action('GET', 'samples');
-export const signIn = async (user, key) => enter(await action('POST', 'session/start', { user, key }));
+export async function signIn(user, key) {
+  const given = await action('POST', 'session/start', { user, key });
+  tabs.postMessage('');
+  return enter(given);
+}
 export const shareLink = (path, until, inside) => action('POST', 'links', { path, until, shown: inside });
 // When files of a container expire, in seconds since 1970; 0 is never.
 export const expiries = async (path, names) => (await action('POST', 'expiries', { path, names })).dates;
@@ -64,6 +71,7 @@ export async function arrive() {
   try {
     const given = await action('POST', 'session/arrive', { query });
     if (given.place) location.hash = given.place;
+    tabs.postMessage('');
     return enter(given);
   } catch (fault) {
     // With Back, a user who is signed in comes through the provider once more.
@@ -77,13 +85,17 @@ const inTurn = send => navigator.locks?.request('martlet-session', send) ?? send
 export async function resume() {
   const given = await inTurn(() => action('POST', 'session/resume'));
   if (given.token) return enter(given);
-  enter(null);
+  if (session) enter(null, 'Your session has ended. Sign in again.');
   throw new Refusal(401, inWords(401));
 }
+
+// Fails if this browser is still signed in.
 export async function signOut() {
   const fault = await inTurn(() => action('POST', 'session/end')).then(() => null, caught => caught);
-  enter(null);
-  return fault?.message ?? '';
+  // The server takes the cookie away even if it cannot record that. A proxy in front of it does not.
+  if (fault && await action('POST', 'session/resume').then(given => given.token, () => true)) throw fault;
+  tabs.postMessage('');
+  enter(null, fault?.message);
 }
 
 // Encodes the slashes in a name, too: otherwise the browser would resolve "a/../b".
@@ -115,6 +127,7 @@ export function inWords(status) {
     case 413: return 'This is more than the quota allows.';
     case 422: return 'The stored content differs from the file.';
     case 429: case 498: return 'These were too many requests. Try again in a moment.';
+    case 500: case 502: case 504: return `The server has failed (${status}). Try again in a moment.`;
     case 503: return 'Too few storage servers answer. Try again in a moment.';
     case 507: return 'The disks are full.';
     default: return `The server refuses this (${status}).`;
@@ -190,9 +203,22 @@ export async function save(path, version) {
 // Saves files and folders of one folder as a ZIP.
 export async function saveZip(account, container, folder, names) {
   const { url } = await action('POST', 'tickets', { path: pathOf(account, container, folder), zip: true });
-  const full = url + names.map(name => '&only=' + encodeURIComponent(name.slice(folder.length))).join('');
-  if (full.length > LONGEST_URL) throw new Refusal(414, 'These names are too long for one download. Choose their folder, or fewer files.');
-  saveFrom(full);
+  const query = names.map(name => '&only=' + encodeURIComponent(name.slice(folder.length))).join('');
+  if (url.length + query.length > LONGEST_URL) return saveByForm(url, query);
+  const { status } = await fetch(url + query, { method: 'HEAD' }).catch(() => ({ status: 0 }));
+  if (status === 413) throw new Refusal(413, 'These are more than 100,000 files. Choose fewer, or use a program such as rclone.');
+  if (status !== 200) throw new Refusal(status, inWords(status));
+  saveFrom(url + query);
+}
+
+// The response goes to a new tab, which closes when the download begins, or shows why it cannot.
+function saveByForm(action, query) {
+  if (String(new URLSearchParams({ query })).length > LONGEST_FORM) throw new Refusal(414, 'These names are too long for one download. Choose their folder, or fewer files.');
+  const form = Object.assign(document.createElement('form'), { method: 'POST', action, target: '_blank' });
+  form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'query', value: query }));
+  document.body.append(form);
+  form.submit();
+  form.remove();
 }
 
 function saveFrom(url) {

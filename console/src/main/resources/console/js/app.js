@@ -8,9 +8,10 @@ import { SignIn } from './sign-in.js';
 import { Files } from './files.js';
 import { Alarm } from './machines/alarm.js';
 import { lazy } from './page/lazy.js';
+import { mayLeave } from './page/leaving.js';
 import { restoreTheme, Theme } from './page/theme.js';
 import { uploads } from './uploads.js';
-import { settle, Toasts } from './dialogs.js';
+import { Change, question, settle, Toasts } from './dialogs.js';
 import { shown } from './words.js';
 
 // By the first part of the URL: the name of the tab, and its page.
@@ -23,16 +24,25 @@ const TABS = new Map([
 ]);
 const tabOf = place => (TABS.has(place.page) ? place.page : 'files');
 
-function Top({ place, session, warn }) {
+const shows = (session, page) => ({ cluster: session.operator, users: session.operator || session.owner }[page] ?? true);
+
+function Top({ place, session }) {
   const leave = async () => {
+    if (!await mayLeave()) return;
     if (uploads.busy() && !confirm('Uploads are still running. They stop when you sign out.')) return;
-    uploads.stopAll();
-    await settle();
-    warn(await signOut());
+    // Freeing the parts of uploads needs the session, but is no reason to keep it open for long.
+    await Promise.all([settle(), Promise.race([uploads.stopAll(), new Promise(resolve => setTimeout(resolve, 4000))])]);
+    try {
+      await signOut();
+    } catch (fault) {
+      await question(({ close }) => html`<${Change} title="You are still signed in" act="Sign out again" close=${close} send=${signOut}>
+        <p>Signing out has failed. ${fault.message}</p><p>Until it works, everybody who uses this browser has your rights.</p></${Change}>`);
+      if (who()) return;
+    }
     // The next user may not be allowed to see this place.
     go({}, true);
   };
-  const tabs = [...TABS].filter(([page]) => page !== 'cluster' || session.operator).map(([page, [name]]) =>
+  const tabs = [...TABS].filter(([page]) => shows(session, page)).map(([page, [name]]) =>
     html`<a href=${link({ page })} aria-current=${tabOf(place) === page ? 'page' : undefined}>${name}</a>`);
   return html`<header class="top"><a class="brand" href=${link({})} aria-label="Martlet, all buckets"><${Bird} /><span>Martlet</span></a>
     <nav aria-label="Main">${tabs}</nav>
@@ -47,7 +57,7 @@ function App() {
   const place = asked.page === 'cluster' && session && !session.operator ? read('') : asked;
   const [name, Page] = TABS.get(tabOf(place));
   useEffect(() => {
-    const end = onSession(given => { set(given); setRefusal(''); });
+    const end = onSession((given, reason) => { set(given); setRefusal(reason); });
     arrive().catch(fault => setRefusal(fault.message)).finally(() => setLooking(false));
     return end;
   }, []);
@@ -56,7 +66,7 @@ function App() {
   }, [session, place.page, place.container]);
   if (!session) return looking ? null : html`<${SignIn} key=${refusal} refusal=${refusal} />`;
   const account = place.account ?? session.account;
-  return html`<${Top} place=${place} session=${session} warn=${setRefusal} />
+  return html`<${Top} place=${place} session=${session} />
     <${Page} key=${`${session.user} ${account}`} place=${{ ...place, account }} session=${session} />
     <${Toasts} />`;
 }

@@ -1,8 +1,9 @@
 // Deletes, moves and copies files. The server does the work, so no content passes through the browser.
-import { ask, forbidden, fromField, ifForbidden, inWords, list, pathOf, Refusal, REMEDY } from './api.js';
+import { ask, forbidden, ifForbidden, inWords, list, pathOf, Refusal, REMEDY } from './api.js';
 import { change, metadata } from './fields.js';
+import { segmentsOf } from './file/segments.js';
 import { copyInParts, LARGEST_PUT } from './s3/multipart-upload.js';
-import { shown } from './words.js';
+import { count, shown } from './words.js';
 
 const AT_ONCE = 4;
 
@@ -56,7 +57,7 @@ export async function removeNames(account, container, names, progress, signal) {
     const told = await answer.json();
     // The status is always 200, so the body says what happened.
     if (told.Errors?.some(([, status]) => status.startsWith('403'))) throw forbidden('delete some of these files');
-    if (told.Errors?.length) throw new Refusal(503, `${told.Errors.length} objects could not be deleted. Try again.`);
+    if (told.Errors?.length) throw new Refusal(503, `${count(told.Errors.length, 'file')} could not be deleted. Try again.`);
     if (!/^(200|404) /.test(told['Response Status'])) throw new Refusal(503, 'Not everything was deleted. Try again.');
     progress(at + some.length);
   }
@@ -89,15 +90,6 @@ async function eachTo(account, from, to, work, progress, signal) {
 export const copyFolder = (account, from, to, publishes, progress, signal) =>
   eachTo(account, from, to, (source, target, same) => copy(account, source, target, { same, publishes }), progress, signal);
 
-// The names, as `container/name`, with which the segments of a large object begin; none for another file.
-async function segmentsOf(account, container, row, signal) {
-  const path = pathOf(account, container, row.name) + '?multipart-manifest=get&symlink=get';
-  if ((row.symlink_path && !row.version_symlink) || (row.bytes > 0 && !row.slo_etag)) return [];
-  if (row.slo_etag) return (await (await ask('GET', path, { signal })).json()).map(segment => segment.name?.slice(1) ?? '');
-  const prefix = (await ask('HEAD', path, { signal })).headers.get('x-object-manifest');
-  return prefix ? [decodeURIComponent(fromField(prefix))] : [];
-}
-
 // Returns the old and the new place of each file of a folder, or fails if any cannot be moved. Changes nothing.
 export async function planMove(account, from, to, progress, signal) {
   const moves = [];
@@ -128,18 +120,17 @@ export async function copy(account, from, to, { same, publishes }) {
   const head = await ask('HEAD', source).catch(ifForbidden(`read ${shown(from.name)}`));
   if (rows[0]?.name === to.name) {
     // All dynamic manifests are empty in listings, whatever they stand for.
-    if (same?.hash === rows[0].hash && same.bytes === rows[0].bytes && !head.headers.get('X-Object-Manifest')) return;
+    // The copy of a file in segments or parts has another hash, so a later one of its size counts.
+    const isCopy = same?.hash === rows[0].hash || (same?.slo_etag && rows[0].last_modified > same.last_modified);
+    if (isCopy && same.bytes === rows[0].bytes && !head.headers.get('X-Object-Manifest')) return;
     throw new Refusal(409, `There is a file ${shown(to.name)}. Choose another name.`);
   }
-  // For a large object, this copies only the list of its segments, unless the server wants its content encrypted.
-  const large = Boolean(head.headers.get('X-Static-Large-Object'));
+  // The copy of a large object gets the content, so that it does not depend on segments elsewhere.
   const headers = { 'X-Copy-From': field(from), 'X-If-Not-More-Public': String(!publishes) };
-  const store = (query, expect) => ask('PUT', target + query, { headers, expect }).catch(ifForbidden(`store a copy as ${shown(to.name)}`));
   const isHuge = Number(head.headers.get('Content-Length')) > LARGEST_PUT;
-  const first = large && await store('?multipart-manifest=get', isHuge ? [409, 413] : [409]);
-  // A multipart object has no list that could be copied. The server has checked by now that the copy publishes nothing.
-  if (first.status === 413) await copyInParts(field(from), head.headers, { account, bucket: to.container, key: to.name });
-  else if (!first.ok) await store('');
+  const { status } = await ask('PUT', target, { headers, expect: isHuge ? [413] : [] }).catch(ifForbidden(`store a copy as ${shown(to.name)}`));
+  // The server has checked by now that the copy publishes nothing.
+  if (status === 413) await copyInParts(field(from), head.headers, { account, bucket: to.container, key: to.name });
 }
 
 // The server keeps everything of the file, or refuses and says why.

@@ -4,6 +4,8 @@ import { html } from './html.js';
 import { ask, pathOf } from './api.js';
 import { below, remove, removeNames, setDates } from './changes.js';
 import { Dialog, note, question } from './dialogs.js';
+import { hold } from './file/pending.js';
+import { isForSegments, useDependents } from './file/segments.js';
 import { count, lastPart, shown, sizeText, when } from './words.js';
 
 const FEW = 100;
@@ -12,19 +14,20 @@ const WEEK = 7 * 86_400;
 // Files disappear from the page at once, but are deleted only when Undo is no longer possible. For folders and many
 // files, the user chooses when.
 export async function deleteRows(context, rows) {
-  if (rows.some(row => row.folder) || rows.length > FEW) return deleteLater(context, rows);
-  const { account, container, hide, unhide } = context;
-  hide(rows.map(row => row.name));
+  const { account, container, deselect } = context;
+  if (rows.some(row => row.folder) || rows.length > FEW || isForSegments(container)) return deleteLater(context, rows);
+  const release = hold(context, rows.map(row => row.name));
+  deselect();
   const text = rows.length === 1 ? `Deleted ${shown(lastPart(rows[0].name))}.` : `Deleted ${count(rows.length, 'file')}.`;
   const then = async () => {
     try {
       for (const row of rows) await remove(account, container, row);
     } catch (fault) {
       note(`${rows.length === 1 ? 'The file was not' : 'Not everything was'} deleted. ${fault.message}`, { seconds: 12 });
-      unhide();
     }
+    release();
   };
-  return note(text, { undo: unhide, then, seconds: 8 });
+  return note(text, { undo: release, then, seconds: 8 });
 }
 
 export async function deleteLater(context, rows) {
@@ -92,12 +95,13 @@ function When({ close, context, rows, title }) {
     })().catch(fault => fault.name === 'AbortError' || setWrong(fault.message));
     return () => stop.abort();
   }, []);
-  const sure = String(found.objects), ready = found.done && (how !== 'now' || typed === sure), [, act, about] = HOW[how];
+  const dependents = useDependents(context, rows.map(row => row.name));
+  const sure = String(found.objects), ready = found.done && dependents.isKnown && (how !== 'now' || typed === sure), [, act, about] = HOW[how];
   return html`<${Dialog} title=${title} close=${() => close()} onSubmit=${() => ready && close({ how, objects: found.objects })}>
     <p><b>${count(found.objects, 'file')}, ${sizeText(found.bytes)}</b>${found.done ? '' : ', still counting'}</p>
     <fieldset><legend>When</legend><div class="choice">${Object.entries(HOW).map(([value, [text]]) => html`
       <label><input type="radio" name="when" checked=${how === value} onChange=${() => choose(value)} />${text}</label>`)}</div></fieldset>
-    <p aria-live="polite">${about}</p>
+    <p aria-live="polite">${about}</p>${how !== 'never' && dependents.warning}
     ${how === 'now' && html`<label>To confirm, type the number of files: ${sure}<input value=${typed} onInput=${event => type(event.target.value)} inputmode="numeric" autocomplete="off" /></label>`}
     <p class="wrong" role="alert">${wrong}</p>
     <div class="end"><button type="button" onClick=${() => close()}>Cancel</button>

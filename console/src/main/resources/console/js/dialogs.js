@@ -2,6 +2,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { onSession } from './api.js';
 import { html, Icon } from './html.js';
+import { useCopy } from './page/clipboard.js';
 
 let asked = [], notes = [], last = 0;
 const watchers = new Set();
@@ -18,7 +19,9 @@ onSession(session => {
   tell();
 });
 
-export function Dialog({ title, close, children, onSubmit }) {
+// Escape calls `close`; without that, only its buttons end it. A click beside it closes only one that is `light`: one in
+// which nothing can be lost.
+export function Dialog({ title, close, light, children, onSubmit }) {
   const box = useRef();
   // At once, so that no key goes elsewhere.
   useLayoutEffect(() => {
@@ -30,8 +33,10 @@ export function Dialog({ title, close, children, onSubmit }) {
     return () => dialog.close();
   }, []);
   const submit = event => { event.preventDefault(); onSubmit?.(event); };
-  return html`<dialog ref=${box} aria-labelledby="asked" onCancel=${event => { event.preventDefault(); close(); }}
-    onMouseDown=${event => event.target === box.current && close()}>
+  // Browsers close a dialog at the second Escape, whatever the page says.
+  const reopen = ({ target }) => { if (target.isConnected && !target.open) target.showModal(); };
+  return html`<dialog ref=${box} aria-labelledby="asked" onCancel=${event => { event.preventDefault(); close?.(); }}
+    onClose=${reopen} onMouseDown=${event => light && event.target === box.current && close()}>
     <form onSubmit=${submit}><h2 id="asked">${title}</h2>${children}</form></dialog>`;
 }
 
@@ -103,7 +108,8 @@ export async function withName(props, work, refused) {
   } catch (fault) { if (user === asker) await withName(props, work, { text, why: fault.message }); }
 }
 
-// A question whose answer is sent to the server. It stays open until the server agrees.
+// A question whose answer is sent to the server. It stays open until the server agrees, and cannot be cancelled while the
+// server works: the change would be made all the same.
 export function Change({ close, title, act, danger, send, children }) {
   const [wrong, setWrong] = useState(''), [busy, setBusy] = useState(false);
   const submit = async () => {
@@ -112,21 +118,12 @@ export function Change({ close, title, act, danger, send, children }) {
     setWrong('');
     try { close(await send() ?? {}); } catch (fault) { setWrong(fault.message); setBusy(false); }
   };
-  return html`<${Dialog} title=${title} close=${() => close()} onSubmit=${submit}>${children}<p class="wrong" role="alert">${wrong}</p>
-    <div class="end"><button type="button" onClick=${() => close()}>Cancel</button><button class=${danger ? 'main danger' : 'main'} disabled=${busy}>${act}</button></div></${Dialog}>`;
+  return html`<${Dialog} title=${title} close=${() => busy || close()} onSubmit=${submit}>${children}<p class="wrong" role="alert">${wrong}</p>
+    <div class="end"><button type="button" disabled=${busy} onClick=${() => close()}>Cancel</button><button class=${danger ? 'main danger' : 'main'} disabled=${busy}>${act}</button></div></${Dialog}>`;
 }
 
 export function CopyField({ text, label = 'Copy', name }) {
-  const [done, set] = useState(false);
-  const field = useRef();
-  const copy = async () => {
-    field.current.select();
-    // Browsers offer `navigator.clipboard` only to pages with HTTPS.
-    if (navigator.clipboard) await navigator.clipboard.writeText(text).catch(() => document.execCommand('copy'));
-    else document.execCommand('copy');
-    set(true);
-    setTimeout(() => set(false), 2000);
-  };
+  const field = useRef(), [result, copy] = useCopy(text, () => field.current.select());
   return html`<div class="copy"><input ref=${field} readonly value=${text} aria-label=${name} onFocus=${event => event.target.select()} />
-    <button type="button" class="main" onClick=${copy}><${Icon} name="copy" />${done ? 'Copied' : label}</button></div>`;
+    <button type="button" class="main" onClick=${copy}><${Icon} name="copy" />${result || label}</button></div>`;
 }

@@ -5,11 +5,19 @@ import { Dialog } from './dialogs.js';
 import { uploads } from './uploads.js';
 import { count, lasting, lastPart, shown, size, sizeText } from './words.js';
 
-export function Clash({ close, n, name }) {
-  const [how, set] = useState('replace');
+// What is known about files whose names are taken, for one and for several.
+const CLASHES = {
+  different: ['Its content is different', 'Their content is different'],
+  unknown: ['It has the same size; its content was not compared', 'They have the same sizes; their content was not compared'],
+  twice: ['Another file of that name is being uploaded', 'Other files of these names are being uploaded'],
+};
+
+export function Clash({ close, jobs }) {
+  const [how, set] = useState('replace'), n = jobs.length, [{ name, clash }] = jobs;
   const choice = (value, text) => html`<label><input type="radio" name="how" checked=${how === value} onChange=${() => set(value)} />${text}</label>`;
+  const legend = jobs.every(job => job.clash === clash) ? CLASHES[clash][n === 1 ? 0 : 1] : 'Their content may be different';
   return html`<${Dialog} title=${n === 1 ? `${shown(lastPart(name))} exists already` : `${count(n, 'file')} exist already`} close=${() => close('skip')} onSubmit=${() => close(how)}>
-    <fieldset><legend>${n === 1 ? 'Its content is different' : 'Their content is different'}</legend><div class="choice">${choice('replace', n === 1 ? 'Replace it' : 'Replace them')}${choice('both', 'Keep both')}${choice('skip', n === 1 ? 'Skip it' : 'Skip them')}</div></fieldset>
+    <fieldset><legend>${legend}</legend><div class="choice">${choice('replace', n === 1 ? 'Replace it' : 'Replace them')}${choice('both', 'Keep both')}${choice('skip', n === 1 ? 'Skip it' : 'Skip them')}</div></fieldset>
     <div class="end"><button class="main">Go on</button></div></${Dialog}>`;
 }
 
@@ -28,10 +36,10 @@ export function Dock() {
   // Screen readers announce each quarter, not each byte.
   const quarter = bytes ? Math.floor((sent / bytes) * 4) : 0;
   if (open) said.current = quarter;
-  if (!total && !closed.skipped) return null;
-  const skipped = closed.skipped ? `${count(closed.skipped, 'file')} skipped: already stored. ` : '';
+  if (!total && !closed.same && !closed.skipped) return null;
+  const skipped = [closed.same && `${count(closed.same, 'file')} skipped: already stored.`, closed.skipped && `${count(closed.skipped, 'file')} not uploaded, as you chose.`].filter(Boolean).join(' ');
   const title = open ? `${paused ? 'Paused' : 'Uploading'}, ${closed.files.toLocaleString()} of ${total.toLocaleString()} done`
-    : failed ? `${count(failed, 'file')} could not be uploaded` : closed.files ? `${count(closed.files, 'file')} arrived and verified` : 'Nothing to upload';
+    : failed ? `${count(failed, 'file')} could not be uploaded` : closed.files ? `${count(closed.files, 'file')} arrived and verified` : 'Nothing was uploaded';
   return html`<section class="dock" aria-label="Uploads"><header><strong>${title}</strong>
       <span class="soft">${open ? `${of(sent, bytes)}${left !== null && !paused ? `, ${lasting(left)} left` : ''}` : skipped}</span><span class="gap"></span>
       ${open > 0 ? html`<button class="quiet" onClick=${paused ? uploads.goOn : uploads.pause}><${Icon} name=${paused ? 'play' : 'pause'} />${paused ? 'Go on' : 'Pause all'}</button>`

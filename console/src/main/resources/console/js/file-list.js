@@ -61,7 +61,7 @@ export function FileList({ box, listing, folder, chosen, active, pick, open, men
     const at = active * height, view = box.current;
     if (at < view.scrollTop) view.scrollTop = at;
     else if (at + height > view.scrollTop + view.clientHeight) view.scrollTop = at + height - view.clientHeight;
-  }, [active]);
+  }, [rows[active]?.name]);
   const scrolled = event => {
     const view = event.currentTarget;
     setTop(view.scrollTop);

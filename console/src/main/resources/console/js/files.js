@@ -10,6 +10,7 @@ import { useFocus } from './focus.js';
 import { useShortcuts } from './file/shortcuts.js';
 import { Folder } from './folder.js';
 import { ReadersCell } from './readers.js';
+import { ownsAccount } from './page/rights.js';
 import { lazy } from './page/lazy.js';
 import { OtherAccounts } from './file/accounts.js';
 import { Dock } from './dock.js';
@@ -18,7 +19,6 @@ const Settings = lazy(async () => (await import('./bucket/settings.js')).Setting
 const Past = lazy(async () => (await import('./past/past.js')).Past, 'past');
 
 const PAGE = 1000;
-export const isForSegments = name => /_segments$|\+segments$/.test(name);
 
 // The containers of an account; `more` loads the next ones.
 function useContainers(account) {
@@ -81,14 +81,15 @@ function Containers({ account, session, all }) {
   const sheet = useRef();
   useFocus(() => sheet.current.querySelector('td a') ?? sheet.current.querySelector('button'));
   const add = () => newContainer(account, rows, all.load);
+  // Who sees the figures of another account, and is no operator, has rights from its ACL.
+  const creates = ownsAccount(account) || (account === session.account ? session.creates_buckets : !session.operator && used?.bytes >= 0);
   return html`<main class="sheet alone" ref=${sheet}><div class="headline"><h1>${account === session.account ? 'Buckets' : `Buckets of ${accountName(account)}`}</h1>
-      <button class="main" onClick=${add}><${Icon} name="plus" />New bucket</button><button onClick=${openOther}>Open by name</button></div>
-    ${fault ? html`<${Fault} fault=${fault} again=${() => all.load()} />`
+      ${creates && html`<button class="main" onClick=${add}><${Icon} name="plus" />New bucket</button>`}<button onClick=${openOther}>Open by name</button></div>
+    ${fault ? html`<${Fault} fault=${fault} again=${rows && all.more ? all.next : () => all.load()} />`
       : !rows ? html`<p class="late soft">Looking for buckets</p>`
         : !rows.length ? html`<div class="empty"><${Icon} name="folder" /><h2>Nothing here yet</h2><p>A bucket holds your files.</p></div>`
           : html`<div class="scroll"><table class="containers"><thead><tr><th>Name</th><th class="num">Files</th><th class="num">Size</th><th class="readers">Who may read</th><th><span class="unseen">Settings</span></th></tr></thead>
-            <tbody>${rows.map(row => { const s = size(row.bytes); return html`<tr key=${row.name}><td><a href=${link({ account, container: row.name })}><${Icon} name="folder" /><span>${shown(row.name)}</span></a>
-              ${isForSegments(row.name) && html`<small>segments of large files</small>`}</td>
+            <tbody>${rows.map(row => { const s = size(row.bytes); return html`<tr key=${row.name}><td><a href=${link({ account, container: row.name })}><${Icon} name="folder" /><span>${shown(row.name)}</span></a></td>
               <td class="num">${row.count.toLocaleString()}</td><td class="size"><b>${s.n}</b><span>${s.unit}</span></td><${ReadersCell} account=${account} container=${row.name} />
               <td><a class="button quiet" href=${link({ page: 'container', account, container: row.name })} aria-label=${'Settings of ' + shown(row.name)}><${Icon} name="gear" /></a></td></tr>`; })}</tbody></table>
             ${all.more && html`<p class="more"><button onClick=${all.next}>Show more</button></p>`}</div>`}
@@ -98,7 +99,7 @@ function Containers({ account, session, all }) {
 
 function Side({ account, container, all }) {
   return html`<nav class="side" aria-label="Buckets"><h2><a href=${link({ account })}>Buckets${account !== who()?.account && ` of ${accountName(account)}`}</a></h2>
-    <ul>${(all.rows ?? []).filter(row => row.name === container || !isForSegments(row.name)).map(row => html`<li key=${row.name}>
+    <ul>${(all.rows ?? []).map(row => html`<li key=${row.name}>
       <a href=${link({ account, container: row.name })} aria-current=${row.name === container ? 'page' : undefined}><span>${shown(row.name)}</span><span>${sizeText(row.bytes)}</span></a></li>`)}</ul></nav>`;
 }
 

@@ -10,12 +10,16 @@ import { BY_NAME } from './names.js';
 import { Search, spellings } from './search.js';
 import { FileList, Heads } from './file-list.js';
 import { actionsFor, RowMenu } from './file/actions.js';
+import { Deleted } from './file/deleted.js';
 import { useDrop } from './file/drop.js';
+import { HomeFolder } from './file/home-folder.js';
+import { isPending, watchReleases } from './file/pending.js';
 import { LargePreview } from './file/preview.js';
 import { showShortcuts } from './file/shortcuts.js';
 import { lazy } from './page/lazy.js';
-import { note, question, settle, withName } from './dialogs.js';
-import { Deleted, renameRow } from './commands.js';
+import { ANYTHING, BucketRights } from './page/rights.js';
+import { note, settle, withName } from './dialogs.js';
+import { renameRow } from './commands.js';
 import { deleteRows } from './deleting.js';
 import { chosen as chosenFiles, dropped } from './dropped.js';
 import { useFocus } from './focus.js';
@@ -102,7 +106,7 @@ function useArrivals({ account, container, folder }, listing, changed) {
 function summary(listing, rows) {
   if (listing.said) return listing.busy ? `${listing.said()}, looking` : listing.said();
   if (!rows.length) return listing.busy ? 'Looking' : '';
-  if (!listing.first || !listing.last) return `From ${shown(lastPart(rows[0].name))} on. Scroll for more, or press End for the last.`;
+  if (!listing.first || !listing.last) return `From ${shown(lastPart(rows[0].name))} on.${listing.fault ? '' : ' Scroll for more, or press End for the last.'}`;
   const folders = rows.filter(row => row.folder).length, files = rows.length - folders;
   const bytes = rows.reduce((sum, row) => sum + (row.bytes ?? 0), 0);
   return [folders && count(folders, 'folder'), files && `${count(files, 'file')}, ${sizeText(bytes)}`].filter(Boolean).join(', ');
@@ -112,16 +116,20 @@ function summary(listing, rows) {
 export function Folder({ place, changed }) {
   const [find, setFind] = useState('');
   const [chosen, choose] = useState(() => new Set(place.object ? [place.object] : []));
-  const [active, setActive] = useState(-1), [anchor, setAnchor] = useState(-1);
-  const [gone, setGone] = useState(() => new Set());
+  // Names, because the places of rows change when others are loaded above them.
+  const [activeName, setActive] = useState(), [anchorName, setAnchor] = useState();
   const [wrong, setWrong] = useState('');
   const search = useRef(), files = useRef(), folders = useRef(), box = useRef();
   const listing = useListing(place, find);
   const { account, container, folder } = place;
   useFocus(() => box.current);
   useArrivals(place, listing, changed);
-  if (gone.size) listing.rows = listing.rows.filter(row => !gone.has(row.name));
-  const rows = listing.rows, picked = rows.filter(row => chosen.has(row.name));
+  const again = () => { listing.refresh(); changed(); };
+  useEffect(() => watchReleases(again), [listing]);
+  if (listing.rows.some(row => isPending(place, row.name))) listing.rows = listing.rows.filter(row => !isPending(place, row.name));
+  const rows = listing.rows, picked = rows.filter(row => chosen.has(row.name)), active = rows.findIndex(row => row.name === activeName);
+  // A search keeps the rights that the listing has found.
+  const known = useRef(ANYTHING), may = known.current = listing.may ?? known.current;
   useLayoutEffect(() => {
     if (!place.object) return;
     choose(new Set([place.object]));
@@ -133,14 +141,14 @@ export function Folder({ place, changed }) {
     // Uses the current rows, not those of the last drawing: the key End may have loaded others.
     const { rows } = listing;
     if (!rows[index]) return;
-    setActive(index);
+    setActive(rows[index].name);
     if (move) return;
-    const next = new Set(toggle ? chosen : []);
+    const next = new Set(toggle ? chosen : []), anchor = rows.findIndex(row => row.name === anchorName);
     if (range && anchor >= 0) {
       for (let i = Math.min(anchor, index); i <= Math.max(anchor, index); i++) next.add(rows[i].name);
     } else {
       if (toggle && next.has(rows[index].name)) next.delete(rows[index].name); else next.add(rows[index].name);
-      setAnchor(index);
+      setAnchor(rows[index].name);
     }
     choose(next);
     // A box only chooses: on a phone, the details would cover the list.
@@ -152,16 +160,20 @@ export function Folder({ place, changed }) {
     else { choose(new Set([row.name])); show(row.name); }
   };
   const guard = work => async () => { setWrong(''); try { await work(); } catch (fault) { setWrong(fault.message); } };
-  const again = () => { setGone(new Set()); listing.refresh(); changed(); };
-  // After a change of one file. Others may still wait for Undo, and stay hidden.
-  const refresh = name => { setGone(old => new Set([...old].filter(other => other !== name))); listing.refresh(); changed(); };
-  const context = { account, container, folder, again, hide: names => { setGone(new Set(names)); choose(new Set()); show(); }, unhide: again };
+  // The keyboard goes on beside the files that leave the list.
+  const deselect = () => {
+    const stays = row => !isPending(place, row.name);
+    if (active >= 0) setActive((rows.slice(active).find(stays) ?? rows.findLast(stays))?.name);
+    choose(new Set());
+    show();
+  };
+  const context = { account, container, folder, again, deselect, may };
   const removePicked = guard(() => deleteRows(context, picked));
-  const rename = () => picked.length === 1 && renameRow(context, picked[0]);
+  const rename = () => picked.length === 1 && may('delete') && renameRow(context, picked[0]);
   const chooseAll = all => { choose(new Set(all ? rows.map(row => row.name) : [])); show(); };
   const enlarge = async first => {
-    const names = rows.filter(row => !row.folder).map(row => row.name);
-    const last = await openDialog(LargePreview, { account, container, first, names: names.includes(first) ? names : [first] });
+    const hasOthers = rows.some(row => !(listing.first && listing.last) || (!row.folder && row.name !== first));
+    const last = await openDialog(LargePreview, { account, container, first, hasOthers, neighbour: (name, step) => listing.neighbour(name, step) });
     if (last !== first) pick(listing.rows.findIndex(row => row.name === last), {});
   };
   // For all that is chosen if the row is part of it. Without a pointer, it appears at the end of the row.
@@ -170,7 +182,7 @@ export function Folder({ place, changed }) {
     const { right, bottom } = (document.getElementById('row-' + index) ?? box.current).getBoundingClientRect();
     const views = some.length > 1 || row.folder ? [] : [{ name: 'View', run: () => enlarge(row.name) }, { name: 'Details', run: () => open(row) }];
     if (some !== picked) { choose(new Set([row.name])); show(); }
-    setActive(index);
+    setActive(row.name);
     box.current.focus();
     const action = await openDialog(RowMenu, { actions: [...views, ...actionsFor(context, some)], x: pointer?.x ?? right - 208, y: pointer?.y ?? bottom });
     if (action) guard(action.run)();
@@ -182,7 +194,7 @@ export function Folder({ place, changed }) {
     else if (event.key === ' ') pick(at, { toggle: true });
     else if (rows[at] && (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))) menu(at);
     else if (event.key === 'Backspace') { const up = folder.replace(/[^/]*\/$/, ''); go(folder ? { account, container, folder: up } : { account }); }
-    else if (event.key === 'Delete' && picked.length) removePicked();
+    else if (event.key === 'Delete' && picked.length && may('delete')) removePicked();
     else if (event.key === 'F2') rename();
     else if (event.key === '/') search.current.focus();
     else if (event.key === 'Escape') chooseAll(false);
@@ -194,8 +206,7 @@ export function Folder({ place, changed }) {
     setWrong('');
     try {
       await settle();
-      setGone(new Set());
-      await uploads.add({ account, container, folder }, found, (n, name) => question(({ close }) => html`<${Clash} close=${close} n=${n} name=${name} />`));
+      await uploads.add({ account, container, folder }, found, jobs => openDialog(Clash, { jobs }));
     } catch (fault) { note(fault.message, { seconds: 12 }); } // The user may have moved on to another folder.
   };
   const over = useDrop(async transfer => {
@@ -221,24 +232,25 @@ export function Folder({ place, changed }) {
     <h1 class="unseen">${shown(container + '/' + folder)}</h1><div class="path"><${Path} place=${place} />
       ${listing.versions && html`<a class="button" href=${link({ page: 'past', account, container, folder })} aria-label="History"><${Icon} name="clock" /><span>History</span></a>`}
       <a class="button" href=${link({ page: 'container', account, container })} aria-label="Settings"><${Icon} name="gear" /><span>Settings</span></a></div>
-    <div class="tools"><button class="main" onClick=${() => files.current.click()}><${Icon} name="up" />Upload</button>
-      ${'webkitdirectory' in HTMLInputElement.prototype && html`<button onClick=${() => folders.current.click()}>Upload folder</button>`}<button onClick=${newFolder}><${Icon} name="folder" />New folder</button>
+    <div class="tools">${may('write') && html`<button class="main" onClick=${() => files.current.click()}><${Icon} name="up" />Upload</button>
+      ${'webkitdirectory' in HTMLInputElement.prototype && html`<button onClick=${() => folders.current.click()}>Upload folder</button>`}<button onClick=${newFolder}><${Icon} name="folder" />New folder</button>`}
       <input class="unseen" type="file" multiple tabindex="-1" aria-label="Files to upload" ref=${files} onChange=${event => { upload(chosenFiles(event.target.files)); event.target.value = ''; }} />
       <input class="unseen" type="file" webkitdirectory tabindex="-1" aria-label="Folder to upload" ref=${folders} onChange=${event => { upload(chosenFiles(event.target.files)); event.target.value = ''; }} />
       <span class="gap"></span><label class="find"><${Icon} name="find" /><span class="unseen">Find in this folder and below</span><input type="search" ref=${search} value=${find} placeholder="Find in this folder" onInput=${event => setFind(event.target.value)} onKeyDown=${searching} /></label></div>
     ${wrong && html`<p class="wrong bar" role="alert">${wrong}</p>`}
+    ${listing.fault && rows.length > 0 && html`<p class="wrong bar" role="alert">This list is not complete. ${listing.fault.message} <button class="text" onClick=${() => listing.tryAgain()}>Try again</button></p>`}
     ${listing.tooMany && html`<p class="soft bar" role="status">Only folders with fewer than ${MOST_SORTED.toLocaleString()} names can be sorted. This one stays in the order of its names.</p>`}
     ${rows.length > 0 && html`<${Heads} order=${listing.tooMany ? BY_NAME : listing.order} sort=${sort} all=${picked.length === rows.length} some=${picked.length > 0} chooseAll=${chooseAll} />`}
     ${listing.fault && !rows.length ? html`<div class="empty" role="alert"><${Icon} name="warn" /><h2>${listing.fault.status === 404 ? 'There is no such bucket' : listing.fault.message}</h2>
-        ${listing.fault.status === 404 ? html`<a class="button" href=${link({ account })}>All buckets</a>` : html`<button onClick=${again}>Try again</button>`}</div>`
-      : empty ? html`<div class="empty" tabindex="-1" ref=${box} onKeyDown=${keys}><${Icon} name=${find ? 'find' : 'up'} /><h2>${!find ? 'Drop files or folders here' : listing.canGoOn() ? 'Nothing found yet' : `No name here contains “${shown(find)}”`}</h2>
-          ${!find && html`<p>or choose them with Upload. You can pause uploads of large files, and continue them later.</p>`}</div>`
+        ${listing.fault.status === 404 ? html`<a class="button" href=${link({ account })}>All buckets</a>` : html`${listing.fault.status === 403 && html`<${HomeFolder} ...${place} />`}<button onClick=${again}>Try again</button>`}</div>`
+      : empty ? html`<div class="empty" tabindex="-1" ref=${box} onKeyDown=${keys}><${Icon} name=${find ? 'find' : 'up'} /><h2>${!find ? (may('write') ? 'Drop files or folders here' : 'This folder is empty') : listing.canGoOn() ? 'Nothing found yet' : `No name here contains “${shown(find)}”`}</h2>
+          ${!find && may('write') && html`<p>or choose them with Upload. You can pause uploads of large files, and continue them later.</p>`}</div>`
         : html`<${FileList} box=${box} listing=${listing} folder=${folder} chosen=${chosen} active=${active} pick=${pick} open=${open} menu=${menu} keys=${keys} />`}
     ${(rows.length > 0 || find || listing.versions) && html`<div class=${picked.length ? 'foot chosen' : 'foot'}><span>${summary(listing, rows)}</span>${find && !listing.busy && listing.canGoOn() && html`<button class="quiet" onClick=${() => listing.more()}>Search on</button>`}<span class="gap"></span>
-      ${listing.versions && !picked.length && html`<button class="quiet" onClick=${() => question(({ close }) => html`<${Deleted} close=${close} context=${context} />`)}>Deleted files</button>`}
+      ${listing.versions && !picked.length && html`<button class="quiet" onClick=${() => openDialog(Deleted, { context })}>Deleted files</button>`}
       ${!picked.length ? html`<button class="quiet keys-help" onClick=${showShortcuts}>Shortcuts <kbd>?</kbd></button>`
         : html`<span>${count(picked.length, 'item')} chosen${picked.length === rows.length && !(listing.first && listing.last) && ', but the folder has more'}</span>
           ${!object && actionsFor(context, picked).map(({ name, run, danger }) => html`<button key=${name} class=${danger ? 'quiet danger' : 'quiet'} onClick=${guard(run)}>${name}</button>`)}`}</div>`}</main>
-    ${object ? html`<${Details} key=${object} context=${context} name=${object} listed=${rows.find(row => row.name === object)?.last_modified} close=${() => chooseAll(false)} refresh=${() => refresh(object)} enlarge=${() => enlarge(object)} />`
+    ${object ? html`<${BucketRights.Provider} value=${may}><${Details} key=${object} context=${context} name=${object} listed=${rows.find(row => row.name === object)?.last_modified} close=${() => chooseAll(false)} refresh=${again} enlarge=${() => enlarge(object)} /><//>`
       : html`<aside class="facts none"></aside>`}`;
 }

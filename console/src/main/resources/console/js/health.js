@@ -72,12 +72,14 @@ function Copies({ policies }) {
 }
 
 // Shows the remaining work until every copy is in its place.
-function Replication({ replication, repairs, outbox, copies, remaining, devices }) {
+function Replication({ warnings, replication, repairs, outbox, copies, remaining, devices }) {
   // Every pass reports every disk that is away, in words of its own.
   const away = devices.filter(device => !works(device)).length, absent = away > 0 && `${count(away, 'disk that is', 'disks that are')} out of service`;
   const left = replication.reduce((sum, pass) => sum + pass.left, 0), queued = repairs.reduce((sum, one) => sum + one.queued, 0);
   const waiting = [...new Set(replication.flatMap(pass => pass.waiting))], complete = replication.map(pass => pass.last_complete).filter(Boolean).sort();
-  return html`<section><h2>Replicas online</h2><${Copies} policies=${copies.policies} /><h2>Repair</h2><p class="moves">${remaining.text}</p>
+  return html`<section><h2>Replicas on disks that work</h2><${Copies} policies=${copies.policies} />
+    ${warnings.some(one => /^OBJECTS_(LOST|DAMAGED)$/.test(one.kind) && one.level !== 'NOTE') && html`<p class="wrong">These shares leave out damage: see the problems above.</p>`}
+    <h2>Repair</h2><p class="moves">${remaining.text}</p>
     ${remaining.eta_seconds !== null && html`<div class="meter" aria-hidden="true"><b style=${{ width: 100 * remaining.done / (remaining.done + remaining.left) + '%' }}></b></div>`}<dl class="facts-list">
     <dt>Being compared</dt><dd>${left ? `${count(left, 'partition')} left in this pass` : 'nothing left in this pass'}</dd>
     <dt>To be repaired</dt><dd>${[queued > 0 && count(queued, 'replica', 'replicas'), absent && `all replicas of ${absent}`].filter(Boolean).join(', and ') || 'none'}</dd>

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { html } from './html.js';
 import { logLevels, setLogLevel } from './page/operations.js';
+import { managesCluster } from './page/rights.js';
 import { shown } from './words.js';
 
 const LEVELS = ['off', 'error', 'warn', 'info', 'debug', 'trace'];
@@ -16,8 +17,8 @@ function Chosen({ server }) {
     take(setLogLevel({ server, logger: logger.value.trim(), level: level.value }));
   };
   return html`${known && html`<dl class="facts-list">${Object.entries(known).map(([logger, level]) => html`<dt>${shown(String(level))}</dt><dd>${shown(logger)}</dd>`)}</dl>
-      <form class="level-of" onSubmit=${submit}><label>Logger<input name="logger" required placeholder="org.martlet.proxyserver" autocapitalize="off" autocomplete="off" spellcheck=${false} /></label>
-        <label>Level<select name="level">${LEVELS.map(level => html`<option selected=${level === 'debug'}>${level}</option>`)}<option value="">as the one above</option></select></label><button>Set</button></form>`}
+      ${managesCluster() && html`<form class="level-of" onSubmit=${submit}><label>Logger<input name="logger" required placeholder="org.martlet.proxyserver" autocapitalize="off" autocomplete="off" spellcheck=${false} /></label>
+        <label>Level<select name="level">${LEVELS.map(level => html`<option selected=${level === 'debug'}>${level}</option>`)}<option value="">as the one above</option></select></label><button>Set</button></form>`}`}
     <p class="wrong" role="alert">${wrong}</p>`;
 }
 

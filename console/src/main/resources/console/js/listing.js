@@ -27,6 +27,7 @@ export class Listing extends Names {
 
   // Shows the beginning, the end, or the names around a given one.
   async open(from = '') {
+    this.repeat = () => this.open(from);
     const sorted = this.order.by !== 'name' || this.order.down;
     if (!sorted || this.tooMany || !await this.#openWhole(from)) await this.#openPart(from);
     this.changed();
@@ -64,6 +65,7 @@ export class Listing extends Names {
 
   async down() {
     if (this.busy || this.last || this.fault || !this.rows.length) return;
+    this.repeat = () => this.down();
     const rows = await this.#page({ marker: this.rows.at(-1).name });
     if (rows) {
       const all = this.rows.concat(rows), cut = Math.max(0, all.length - KEEP);
@@ -77,6 +79,7 @@ export class Listing extends Names {
 
   async up() {
     if (this.busy || this.first || this.fault || !this.rows.length) return;
+    this.repeat = () => this.up();
     const rows = await this.#page({ marker: this.rows[0].name, reverse: true });
     if (rows) {
       const all = rows.reverse().concat(this.rows);

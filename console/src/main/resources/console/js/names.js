@@ -1,5 +1,6 @@
 // Names on the page: part of a listing, or what a search has found.
 import { expiries, list, pathOf } from './api.js';
+import { rightsIn } from './page/rights.js';
 
 // More rows would make scrolling slow.
 export const KEEP = 5000;
@@ -27,7 +28,11 @@ export class Names {
   first = false;
   last = false;
   fault = null;
+  // Does again what has failed.
+  repeat = () => this.open();
   busy = true;
+  // What the user may do in the container; null until the server has said it.
+  may = null;
   // Whether the container keeps, or once kept, deleted files as earlier versions.
   versions = false;
   stop = new AbortController();
@@ -48,6 +53,7 @@ export class Names {
     try {
       const { rows, headers } = await list(this.path, { ...query, details: '' }, this.stop.signal);
       this.versions = headers.has('x-versions-enabled');
+      this.may = rightsIn(headers);
       return rows.map(row => (row.subdir === undefined ? { written: row.last_modified, ...row } : { name: row.subdir, folder: true }))
         // An object with the name of the folder only marks it, and is not part of its content.
         .filter(row => row.name !== this.folder);
@@ -56,6 +62,25 @@ export class Names {
       return null;
     } finally {
       this.busy = false;
+    }
+  }
+
+  tryAgain() {
+    this.fault = null;
+    return this.repeat();
+  }
+
+  // The file before or after a name, with more rows if that needs them. If all names are here, the first follows the last.
+  async neighbour(name, step) {
+    for (;;) {
+      const files = (step > 0 ? this.rows : this.rows.toReversed()).filter(row => !row.folder);
+      const next = files[files.findIndex(row => row.name === name) + 1];
+      if (next) return next.name;
+      if (this.busy || !this.rows.length || (step > 0 ? this.last : this.first)) return this.first && this.last ? files[0]?.name ?? name : name;
+      this.fault = null;
+      await (step > 0 ? this.down() : this.up());
+      if (this.fault) throw this.fault;
+      this.stop.signal.throwIfAborted();
     }
   }
 

@@ -26,6 +26,7 @@ export class Search extends Names {
   }
 
   async open() {
+    this.repeat = () => this.open();
     const goal = Math.max(AT_ONCE, this.#looked);
     this.#found = new Map();
     this.#marker = '';
@@ -45,6 +46,7 @@ export class Search extends Names {
   refresh() { return this.open(); }
 
   async more() {
+    this.repeat = () => this.more();
     await this.#lookAt(this.#looked + AT_ONCE);
     this.sort(this.order);
   }

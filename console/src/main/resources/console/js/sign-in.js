@@ -1,4 +1,4 @@
-// Asks for user and key, and offers single sign-on. A cluster for tests also offers its well-known users.
+// Asks for user and password, and offers single sign-on. A cluster for tests also offers its well-known users.
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { html, Bird } from './html.js';
 import { offers, signIn, signOn } from './api.js';

@@ -1,16 +1,9 @@
 // Shows commands for a terminal, with a button that copies them.
-import { useRef, useState } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import { html, Icon } from './html.js';
+import { useCopy } from './page/clipboard.js';
 
 export function Terminal({ lines }) {
-  const text = useRef(), [done, set] = useState(false);
-  const copy = async () => {
-    getSelection().selectAllChildren(text.current);
-    // Browsers offer `navigator.clipboard` only to pages with HTTPS.
-    if (navigator.clipboard) await navigator.clipboard.writeText(lines.join('\n') + '\n').catch(() => document.execCommand('copy'));
-    else document.execCommand('copy');
-    set(true);
-    setTimeout(() => set(false), 2000);
-  };
-  return html`<div class="terminal"><pre class="mono" ref=${text}>${lines.join('\n')}</pre><button class="quiet" onClick=${copy}><${Icon} name="copy" />${done ? 'Copied' : 'Copy'}</button></div>`;
+  const text = useRef(), [result, copy] = useCopy(lines.join('\n') + '\n', () => getSelection().selectAllChildren(text.current));
+  return html`<div class="terminal"><pre class="mono" ref=${text}>${lines.join('\n')}</pre><button class="quiet" onClick=${copy}><${Icon} name="copy" />${result || 'Copy'}</button></div>`;
 }

@@ -18,7 +18,8 @@ const jobs = new Set();
 let running = 0, paused = false, told = 0, speed = [];
 // Failures since the last success, the pause after too many of them, and its reason.
 let failures = 0, rests = 0, resting = 0, trouble = '';
-let closed = { files: 0, bytes: 0, skipped: 0 };
+// `same` counts files that were found stored, and `skipped` those that the user has left out.
+let closed = { files: 0, bytes: 0, same: 0, skipped: 0 };
 let adding = Promise.resolve();
 // Drops whose files are still compared, and how often the user has stopped everything.
 let comparing = 0, stops = 0;
@@ -32,7 +33,7 @@ function next() {
   if (!paused && !resting) {
     for (const job of jobs) {
       if (running >= AT_ONCE) break;
-      if (job.state === 'waiting') start(job);
+      if (job.state === 'waiting') job.attempt = start(job);
     }
   }
   tell();
@@ -63,7 +64,7 @@ function failed(job, fault) {
   if (!job.upload) job.sent = 0;
   // An answer can be lost although the server has stored the file.
   job.begun = true;
-  if (job.dropped) { if (job.upload) discard(job.upload); return; }
+  if (job.dropped) return;
   if (fault.name === 'AbortError') { job.state = 'waiting'; return; }
   job.reason = fault.message;
   if (fault.status === 401) { job.state = 'waiting'; paused = true; return; }
@@ -124,24 +125,38 @@ async function add(stop, { account, container, folder }, files, choose) {
     return confirm('You may not list this folder. If it has files of the same names, the upload replaces them.') && new Map();
   });
   if (!there) return;
+  // The last job for each name.
+  const planned = new Map(open().filter(job => job.account === account && job.container === container).map(job => [job.name, job]));
   const clashes = [];
   for (const job of wanted) {
-    const row = there.get(job.name);
-    if (!row) continue;
-    if (row.bytes === job.file.size && job.file.size < 64e6 && row.hash === await md5(job.file).catch(() => '')) { job.state = 'same'; closed.skipped++; }
-    else clashes.push(job);
+    job.clash = planned.has(job.name) ? 'twice' : there.has(job.name) && await compared(job.file, there.get(job.name));
+    if (job.clash === 'same') { job.state = 'left out'; closed.same++; }
+    else if (job.clash) clashes.push(job);
+    if (!planned.has(job.name)) planned.set(job.name, job);
   }
-  if (clashes.length) {
-    const choice = await choose(clashes.length, clashes[0].name);
-    const taken = new Set([...jobs, ...wanted].filter(job => job.account === account && job.container === container).map(job => job.name));
-    for (const job of clashes) {
-      if (choice === 'both') { job.name = await besides(job, taken); taken.add(job.name); }
-      else if (choice !== 'replace') { job.state = 'same'; closed.skipped++; }
+  const choice = clashes.length && await choose(clashes), taken = new Set(planned.keys());
+  for (const job of clashes) {
+    const earlier = planned.get(job.name);
+    if (choice === 'both') { job.name = await besides(job, taken); taken.add(job.name); }
+    else if (choice !== 'replace') { job.state = 'left out'; closed.skipped++; }
+    else if (earlier !== job) {
+      planned.set(job.name, job);
+      if (jobs.has(earlier) || (earlier.state === 'waiting' && wanted.includes(earlier))) closed.skipped++;
+      if (jobs.has(earlier)) await uploads.drop(earlier);
+      earlier.state = 'left out';
     }
   }
   if (stop !== stops) return;
   for (const job of wanted) if (job.state === 'waiting') jobs.add(job);
   next();
+}
+
+// Compares a file with the row of a stored one. Large files are not read for that, and a row has no MD5 of a file in parts.
+async function compared(file, row) {
+  if (row.bytes !== file.size) return 'different';
+  const here = file.size < 64e6 && await md5(file).catch(() => '');
+  if (here === row.hash) return 'same';
+  return here && !row.slo_etag && !row.s3_etag ? 'different' : 'unknown';
 }
 
 export const uploads = {
@@ -150,7 +165,7 @@ export const uploads = {
   watchArrivals: watcher => { arrivals.add(watcher); return () => arrivals.delete(watcher); },
   busy: () => comparing > 0 || open().length > 0,
 
-  // If n existing files have other content, `choose(n)` is called once: it answers 'replace', 'both' or 'skip'. One call
+  // If names are taken, `choose` is called once with these jobs: it answers 'replace', 'both' or 'skip'. One call
   // waits for the other, because it must know which files are already queued.
   add(...drop) {
     const stop = stops;
@@ -162,16 +177,23 @@ export const uploads = {
   pause() { paused = true; for (const job of jobs) if (job.state === 'running') job.stop.abort(); tell(); },
   goOn() { paused = false; rests = 0; awake(); },
   again(job) { job.state = 'waiting'; job.reason = ''; next(); },
-  drop(job) {
+  async drop(job) {
     job.dropped = true;
-    if (job.state === 'running') job.stop.abort();
-    else if (job.upload) discard(job.upload);
+    job.stop?.abort();
     jobs.delete(job);
     next();
+    await job.attempt;
+    if (job.upload) await discard(job.upload);
   },
-  stopAll() { stops++; paused = true; [...jobs].forEach(uploads.drop); uploads.clear(); },
+  async stopAll() {
+    stops++;
+    paused = true;
+    const dropped = [...jobs].map(uploads.drop);
+    uploads.clear();
+    await Promise.all(dropped);
+  },
   clear() {
-    closed = { files: 0, bytes: 0, skipped: 0 };
+    closed = { files: 0, bytes: 0, same: 0, skipped: 0 };
     for (const job of jobs) if (job.state === 'failed') jobs.delete(job);
     speed = [];
     paused = false;
@@ -196,6 +218,12 @@ export const uploads = {
   },
 };
 
-// After a sign-in, the uploads continue.
-onSession(session => { if (session && paused && open().some(job => job.reason)) uploads.goOn(); });
+// After a sign-in, the uploads continue, unless they are somebody else's.
+let user;
+onSession(session => {
+  if (!session) return;
+  if (session.user !== user) uploads.stopAll();
+  else if (paused && open().some(job => job.reason)) uploads.goOn();
+  user = session.user;
+});
 addEventListener('beforeunload', event => { if (uploads.busy()) event.preventDefault(); });

@@ -19,7 +19,7 @@ export function outcome({ kind, healthy, copies, listings, body, content, verdic
   if (newest.state === 'deleted') return healthy ? 'It is deleted.' : 'It is deleted, but not everywhere yet.';
   const right = places.filter(isRight).length;
   if (right < places.length) return `Only ${right} of ${places.length} replicas ${right === 1 ? 'is' : 'are'} in place and sound.`;
-  if (!healthy) return `All ${places.length} replicas are right, but not the listings.`;
+  if (!healthy) return `${places.length === 1 ? 'Its only replica is' : `All ${places.length} replicas are`} right, but not the listings.`;
   if (content) return content.skipped ? 'No damage is known, but the time was too short to read all of it.' : 'Its manifest and all its parts are in place and sound.';
   if (body) return 'Its record and all fragments of its body are in place and sound.';
   if (places.length === 1) return kind === 'object' ? 'Its only replica is in place and sound.' : 'There is one replica of its listing.';

@@ -1,6 +1,8 @@
 // @ts-check
 // The ACLs of a container, and the two settings that restrict ACLs.
+import { Refusal } from '../api.js';
 import { html } from '../html.js';
+import { mustBeGrantees } from '../people/grantees.js';
 import { rulesOf } from '../readers.js';
 import { child, element, textOf } from '../s3/xml.js';
 import { shown } from '../words.js';
@@ -56,7 +58,7 @@ export const acl = {
   async read(bucket) {
     // Swift's API hides the ACL without an error, and a hidden one must not pass for an empty one.
     const headers = headersOf(bucket);
-    if (!headers.has('x-container-readers')) throw new Error('The ACL is shown only to the account’s owners.');
+    if (!headers.has('x-container-readers')) throw new Refusal(403, 'Only owners of the account see the ACL.');
     if (/policy/.test(rulesOf(headers).join())) await getDocument(bucket, 'acl');
     const read = split(header(bucket, 'x-container-read')), write = split(header(bucket, 'x-container-write'));
     return {
@@ -78,6 +80,11 @@ export const acl = {
       <${Field} label="Users who may write and delete" ...${bind('writers')} />
       ${stored.allWrite && html`<${Check} label="Everybody may write and delete" hint="S3’s public-read-write"
         ...${bind('allWrite')} />`}`;
+  },
+  warning(bucket, draft, stored) {
+    const [wanted, before] = [draft, stored].map(({ readers, writers }) => split(`${readers},${writers}`));
+    const added = wanted.filter(name => !before.includes(name));
+    return mustBeGrantees(bucket.account, added.map(name => name.replace(/^\.s3:/, '')));
   },
   write(bucket, draft, stored) {
     if (draft.allWrite && draft.writers !== stored.writers) {

@@ -61,12 +61,16 @@ export const Checks = ({ label, value, set, options }) => html`<fieldset><legend
 /** @type {(values: string[]) => Options} */
 export const asOptions = values => values.map(value => [value, value]);
 
-/** @type {(bytes: string, usual: string) => Size} in the largest unit that shows it exactly */
+/** @type {(bytes: string, usual: string) => Size} in the largest unit from which the same bytes follow */
 export function toSize(bytes, usual) {
   const n = Number(bytes);
   if (!n || !Number.isSafeInteger(n)) return { amount: bytes, unit: bytes ? 'bytes' : usual };
   const unit = Object.keys(UNITS).filter(name => n % UNITS[name] === 0).sort((a, b) => UNITS[b] - UNITS[a])[0];
-  return { amount: String(n / UNITS[unit]), unit };
+  const whole = { amount: String(n / UNITS[unit]), unit };
+  // A size such as 0.1 GiB is no whole number of any unit but bytes.
+  const typed = OFFERED.map(name => ({ amount: String(Number((n / UNITS[name]).toFixed(3))), unit: name }));
+  const short = typed.find(size => toBytes(size) === String(n) && Number(size.amount) < 1024);
+  return unit === 'bytes' && n >= 2 ** 20 ? short ?? whole : whole;
 }
 
 /** @param {Size} size */

@@ -2,6 +2,7 @@
 // CORS: the rules of the S3 API, and the one rule that three headers of the Swift API make.
 import { html } from '../html.js';
 import { all, element, textOf } from '../s3/xml.js';
+import { shown } from '../words.js';
 import { asOptions, binder, Checks, Field, Items, Lines, Whole } from './controls.js';
 import { elements, getDocument, headerValues, post, putDocument, same, textsOf } from './stored.js';
 
@@ -26,13 +27,25 @@ const fromXml = rule => ({
   maxAge: textOf(rule, 'MaxAgeSeconds'),
 });
 
+/** Neither an origin nor the name of a header has a comma or a space. @param {string[]} lines */
+const wordsOf = lines => lines.flatMap(line => line.split(/[\s,]+/)).filter(Boolean);
+
+/** An address as browsers send it in `Origin`, with which the server compares it. @param {string} text */
+function originOf(text) {
+  const [, scheme, host, port = ''] = /^([a-z*][a-z0-9+.*-]*):\/\/([^/?#@]+?)(:[\d*]+)?\/?$/i.exec(text) ?? [];
+  if (!scheme && (text === 'null' || /^[^/]*\*[^/]*$/.test(text))) return text;
+  if (!scheme) throw new Error(`“${shown(text)}” is no origin. Write it as in https://example.com, without a path.`);
+  const origin = `${scheme}://${host}${port}`.toLowerCase();
+  return /^https?:[^*]*$/.test(origin) ? URL.parse(origin)?.origin ?? origin : origin;
+}
+
 /** @param {Rule} rule */
 const toXml = rule => element('CORSRule', [
   rule.id && element('ID', rule.id),
-  ...elements('AllowedOrigin', rule.origins),
+  ...elements('AllowedOrigin', wordsOf(rule.origins).map(originOf)),
   ...elements('AllowedMethod', rule.methods),
-  ...elements('AllowedHeader', rule.headers),
-  ...elements('ExposeHeader', rule.exposed),
+  ...elements('AllowedHeader', wordsOf(rule.headers)),
+  ...elements('ExposeHeader', wordsOf(rule.exposed)),
   rule.maxAge && element('MaxAgeSeconds', rule.maxAge),
 ]);
 
@@ -70,9 +83,11 @@ export const cors = {
       <${Items} label="rule" blank=${BLANK} Item=${RuleFields} ...${bind('rules')} />`;
   },
   async write(bucket, draft, stored) {
-    if (same(draft.rules, stored.rules)) return post(bucket, draft.swift, stored.swift);
+    const swift = draft.swift[ORIGINS] === stored.swift[ORIGINS] ? draft.swift
+      : { ...draft.swift, [ORIGINS]: wordsOf([draft.swift[ORIGINS]]).map(originOf).join(' ') };
+    if (same(draft.rules, stored.rules)) return post(bucket, swift, stored.swift);
     // This removes Swift's headers.
     await putDocument(bucket, 'cors', element('CORSConfiguration', draft.rules.map(toXml)));
-    return post(bucket, draft.swift);
+    return post(bucket, swift);
   },
 };

@@ -2,6 +2,7 @@
 // Says who may read and write a bucket. The server works that out.
 import { useEffect, useRef } from 'preact/hooks';
 import { Refusal } from '../api.js';
+import { PrivateSegments } from '../file/segments.js';
 import { html } from '../html.js';
 import { json } from '../page/json.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
@@ -85,6 +86,8 @@ export function Access({ bucket }) {
     ? html`<${Grantees} summary=${summary} />
       ${headers && rulesOf(headers).includes('object-acls')
         && html`<p>Single files may have an ACL of their own that opens them. Their details show it.</p>`}
+      ${headers?.get('x-container-readers') === 'everybody'
+        && html`<${PrivateSegments} account=${bucket.account} container=${bucket.bucket} />`}
       <small>From ACLs, bucket policy and Block Public Access together. Identity policies, shared links and the rights
         ${' '}of operators are not shown.</small>`
     : html`<p>Only owners of the account see who may read and write.</p>`)}<//></section>`;

@@ -5,6 +5,7 @@ import { who } from '../api.js';
 import { html } from '../html.js';
 import { json } from '../page/json.js';
 import { useAction } from '../page/loaded.js';
+import { mustBeGrantees } from '../people/grantees.js';
 import { PolicyEditor } from '../policy/editor.js';
 import { ARN, policyOf, WRITE } from '../policy/write.js';
 import { s3 } from '../s3/client.js';
@@ -63,6 +64,18 @@ function warningsOf({ account, bucket }, policy) {
   return json('POST', `policy-warnings?${query}`, { policy, bucket }).then(answer => answer.warnings, () => []);
 }
 
+/**
+ * Refuses new principals that can mean nobody, such as the placeholder of a template.
+ * @type {(bucket: Bucket, summary: Summary, stored: string) => Promise<void>}
+ */
+async function mustNameUsers(bucket, { grantees }, stored) {
+  const before = (await summaryOf(bucket, stored)).grantees.map(one => one.name);
+  const names = grantees.filter(one => one.kind === 'named' && !before.includes(one.name)).map(one => one.name);
+  const placeholder = names.find(name => name.endsWith(':USER'));
+  if (placeholder) throw new Error(`Put the name of a user in place of USER in ${shown(placeholder)}.`);
+  await mustBeGrantees(bucket.account, names);
+}
+
 /** @param {{bucket: Bucket, text: string}} props */
 function TryRequest({ bucket, text }) {
   const [request, set] = useState({ as: '', action: '', key: 'example.txt', facts: '' });
@@ -101,11 +114,12 @@ export const policy = {
   },
   summary: text => (text ? count([JSON.parse(text).Statement].flat().length, 'statement') : 'None'),
   showsFault: true,
-  Form({ bucket, draft, set, action }) {
+  Form({ bucket, draft, stored, set, action }) {
     const [checked, setChecked] = useState(
       /** @type {{text: string, of: Bucket, summary: Summary, warnings: string[]} | null} */ (null));
     const check = () => action.run(async () => {
       const summary = await summaryOf(bucket, draft);
+      await mustNameUsers(bucket, summary, stored);
       setChecked({ text: draft, of: bucket, summary, warnings: draft.trim() ? await warningsOf(bucket, draft) : [] });
     });
     return html`
@@ -117,15 +131,17 @@ export const policy = {
             <p>The policy is valid. With it:</p><${Grantees} summary=${checked.summary} />`}</div></div>
       <${TryRequest} bucket=${bucket} text=${draft} />`;
   },
-  async warning(bucket, text) {
+  async warning(bucket, text, stored) {
     const summary = await summaryOf(bucket, text).catch(nullIfForbidden);
     if (!summary) return '';
+    await mustNameUsers(bucket, summary, stored);
     const rights = rightsOf(summary.grantees[0]);
     const own = await explain(bucket, text, { as: who().user, action: 's3:ListBucket' }).catch(() => null);
     return [
       summary.public_policy && `This policy is public.${rights && ` Everybody, without a key: ${rights}`}`,
       own?.allowed === false && own.rule.startsWith('policy')
         && `You could no longer list this bucket from here (${shown(own.rule)}), but still change the policy.`,
+      ...text.trim() ? (await warningsOf(bucket, text)).map(shown) : [],
     ].filter(Boolean).join(' ');
   },
   write: (bucket, text) => (text.trim()

@@ -5,6 +5,7 @@ import { who } from '../api.js';
 import { html, Icon } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useAction, useLoaded } from '../page/loaded.js';
+import { useMay } from '../page/rights.js';
 import { shown } from '../words.js';
 import { head, same } from './stored.js';
 
@@ -42,7 +43,7 @@ function Editor({ setting, bucket, stored, reload }) {
   const [edit, setEdit] = useState(/** @type {{base: T, draft: T} | null} */ (null));
   const [theirs, setTheirs] = useState(/** @type {T | null} */ (null));
   const [status, setStatus] = useState('');
-  const action = useAction();
+  const action = useAction(), isEditable = useMay()('configure');
   const button = useRef(/** @type {HTMLElement | null} */ (null));
   const { base, draft } = edit ?? { base: stored, draft: stored };
   const isChanged = !same(draft, base);
@@ -67,13 +68,15 @@ function Editor({ setting, bucket, stored, reload }) {
   });
   const set = (/** @type {T} */ next) => { setEdit({ base, draft: next }); setStatus(''); };
   const submit = (/** @type {Event} */ event) => { event.preventDefault(); action.run(save); };
-  return html`<form onSubmit=${submit} class=${isChanged ? 'changed' : ''}><p class="soft">${setting.about}</p>
-    <${setting.Form} bucket=${bucket} draft=${draft} stored=${base} set=${set} action=${action} />
+  const fields = html`<${setting.Form} bucket=${bucket} draft=${draft} stored=${base} set=${set} action=${action} />`;
+  return html`<form onSubmit=${submit} class=${isChanged ? 'changed' : ''}
+    data-unsaved=${isChanged ? setting.title : undefined}><p class="soft">${setting.about}</p>
+    ${isEditable ? fields : html`<fieldset class="read-only" disabled>${fields}</fieldset>`}
     ${theirs !== null && html`<p class="wrong" role="alert">Not saved: this setting has changed since you loaded it.
       ${` It is now: ${shown(setting.summary(theirs))}. Discard your changes to see it, or replace it.`}</p>`}
     ${action.fault && html`<p class="wrong" role="alert">
       ${setting.showsFault ? 'Not saved: the reason is below the text.' : action.fault}</p>`}
-    ${!setting.isFixed?.(base) && html`<div class="end left">
+    ${isEditable && !setting.isFixed?.(base) && html`<div class="end left">
       <button class="main" ref=${button} aria-disabled=${action.busy}>
         ${theirs === null ? 'Save' : 'Replace it'}</button>
       ${isChanged && html`<button type="button" aria-disabled=${action.busy} onClick=${discard}>
@@ -90,13 +93,14 @@ export function Section({ setting, bucket, changed }) {
   // Undefined until it is first opened. After that the form stays, with all that was typed.
   const [isOpen, setOpen] = useState(/** @type {boolean | undefined} */ (undefined));
   const state = useLoaded(async () => setting.read(isOpen === undefined ? bucket : await head(bucket)));
-  const tried = useRef(bucket);
+  const tried = useRef(bucket), may = useMay();
   // A change of the policy may have given the right to see it.
   useLayoutEffect(() => {
     if (!state.fault || tried.current === bucket) return;
     tried.current = bucket;
     state.reload();
   });
+  if (state.isForbidden && !may('own')) return null;
   const reload = () => Promise.all([state.reload(), changed()]);
   const failure = state.fault.includes('S3 API') && !who()?.endpoints.s3
     ? 'Needs the S3 API, which is turned off' : html`<span class="wrong">Cannot be shown</span>`;

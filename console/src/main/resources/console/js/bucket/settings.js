@@ -8,7 +8,9 @@ import { Contents } from '../file/contents.js';
 import { useFocus } from '../focus.js';
 import { html, Icon } from '../html.js';
 import { confirmed } from '../page/confirm.js';
+import { useLeavingQuestion } from '../page/leaving.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { BucketRights, ownsAccount, rightsIn } from '../page/rights.js';
 import { RulesNotice } from '../past/rules.js';
 import { link } from '../place.js';
 import { count, shown, sizeText } from '../words.js';
@@ -18,7 +20,6 @@ import { encryption } from './encryption.js';
 import { events } from './events.js';
 import { Access, nullIfForbidden, summaryOf } from './grantees.js';
 import { inventory } from './inventory.js';
-import { useLeavingQuestion } from './leaving.js';
 import { lifecycle } from './lifecycle.js';
 import { policy } from './policy.js';
 import { quota } from './quota.js';
@@ -49,6 +50,9 @@ const usage = headers => [
   `storage policy ${headers.get('x-storage-policy')}`,
 ].join(', ');
 
+/** @type {(bucket: Bucket) => import('../page/rights.js').May} */
+const rightsOf = ({ account, headers }) => (headers ? rightsIn(headers) : () => ownsAccount(account));
+
 /** @param {{bucket: Bucket}} props */
 function SharedLinks({ bucket }) {
   const end = async () => {
@@ -78,7 +82,9 @@ export function Settings({ account, container, changed }) {
   useFocus(() => (state.value ? null : back.current));
   useLeavingQuestion();
   /** @param {Bucket} bucket */
-  const page = bucket => html`
+  const page = bucket => html`<${BucketRights.Provider} value=${rightsOf(bucket)}>
+    ${!rightsOf(bucket)('own') && html`<p>You do not own this account, so you see only the settings that you may read.
+      </p>`}
     ${bucket.headers && html`<p class="soft">${usage(bucket.headers)}</p>`}
     ${bucket.headers?.has('x-versions-enabled') && html`<${RulesNotice} bucket=${bucket} />`}
     <${Access} bucket=${bucket} />
@@ -88,7 +94,7 @@ export function Settings({ account, container, changed }) {
     <div class="removals" key=${bucket.headers ? 'open' : 'denied'}>
       ${bucket.headers?.has('x-container-readers') && html`<${SharedLinks} bucket=${bucket} />`}
       <${Contents} account=${account} container=${container} changed=${() => { state.reload(); return changed(); }} />
-    </div>`;
+    </div><//>`;
   return html`<main class="sheet settings bucket"><div class="headline"><h1>Settings of ${shown(name)}</h1>
     <a class="button" ref=${back} href=${link({ account, container })}><${Icon} name="back" />Files</a></div>
     <${Loaded} state=${state} what="the settings">${page}<//></main>`;

@@ -6,6 +6,8 @@ import { Change } from '../dialogs.js';
 import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { open } from '../page/open.js';
+import { useMay } from '../page/rights.js';
+import { mustBeGrantees } from '../people/grantees.js';
 import { documentOf, s3 } from '../s3/client.js';
 import { all, child, element, textOf, write } from '../s3/xml.js';
 import { READERS } from '../readers.js';
@@ -34,12 +36,14 @@ function EditAcl({ close, file, acl }) {
   const [everybody, setEverybody] = useState(readers('URI').includes(EVERYBODY));
   const [users, setUsers] = useState(readers('URI').includes(USERS));
   const [names, setNames] = useState(readers('ID').join(', '));
-  const send = () => {
+  const send = async () => {
+    const named = names.split(',').map(name => name.trim()).filter(Boolean);
+    await mustBeGrantees(file.account, named.filter(name => !readers('ID').includes(name)));
     const list = element('AccessControlList', [
       // Only `public-read-write` gives WRITE.
       ...everybody ? [reader('URI', EVERYBODY), ...grants.WRITE ?? []] : [],
       users && reader('URI', USERS),
-      ...names.split(',').map(name => name.trim() && reader('ID', name.trim())),
+      ...named.map(name => reader('ID', name)),
     ]);
     return s3('PUT', partOf(file, 'acl'), { body: write(element('AccessControlPolicy', [child(acl, 'Owner'), list])) });
   };
@@ -53,11 +57,13 @@ function EditAcl({ close, file, acl }) {
 
 /** @param {{file: StoredFile, headers: Headers, changed: () => unknown}} props */
 export function Acl({ file, headers, changed }) {
+  const may = useMay();
   // Only owners get these headers. Others may still have the right by a policy.
   const readers = new Map(Object.entries(READERS)).get(headers.get('x-object-readers') ?? '');
   const own = String(fromField(headers.get('x-object-acl') ?? '')).split(',')
     .map(grant => CANNED.get(grant) ?? shown(grant)).join(', ');
   const change = async () => await open(EditAcl, { file, acl: await documentOf(partOf(file, 'acl')) }) && changed();
+  if (!may('acl')) return null;
   return html`${readers && html`<dt>Readers</dt><dd>${readers}</dd>`}
     <dt>ACL</dt><dd>${readers && (own || 'that of the bucket') + ' '}
       <${Edit} name="Change ACL" edit=${change}>Change<//></dd>`;

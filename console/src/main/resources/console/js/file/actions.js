@@ -6,6 +6,7 @@ import { copyRow, renameRow, Share } from '../commands.js';
 import { deleteLater, deleteRows } from '../deleting.js';
 import { html } from '../html.js';
 import { open } from '../page/open.js';
+import { mayCopy } from '../page/rights.js';
 
 /** @import { Asked, Context, Row } from './model.js' */
 /** @typedef {{name: string, run: () => unknown, danger?: boolean}} Action */
@@ -16,17 +17,17 @@ const MARGIN = 8;
 
 /** @type {(context: Context, rows: Row[]) => Action[]} */
 export function actionsFor(context, rows) {
-  const { account, container, folder } = context, names = rows.map(row => row.name);
+  const { account, container, folder, may } = context, names = rows.map(row => row.name);
   const areFiles = !rows.some(row => row.folder), isOne = rows.length === 1;
   const download = async () => { for (const name of names) await save(pathOf(account, container, name)); };
   return [
     areFiles && rows.length <= MOST_DOWNLOADS && { name: 'Download', run: download },
-    areFiles && isOne ? { name: 'Share link', run: () => open(Share, { context, name: names[0] }) }
+    areFiles && isOne ? may('own') && { name: 'Share link', run: () => open(Share, { context, name: names[0] }) }
       : { name: 'Download as ZIP', run: () => saveZip(account, container, folder, names) },
-    isOne && { name: 'Rename or move', run: () => renameRow(context, rows[0]) },
-    isOne && { name: 'Copy', run: () => copyRow(context, rows[0]) },
-    areFiles && { name: 'Delete later', run: () => deleteLater(context, rows), danger: true },
-    { name: 'Delete', run: () => deleteRows(context, rows), danger: true },
+    isOne && may('delete') && { name: 'Rename or move', run: () => renameRow(context, rows[0]) },
+    isOne && mayCopy(may) && { name: 'Copy', run: () => copyRow(context, rows[0]) },
+    areFiles && may('delete') && { name: 'Delete later', run: () => deleteLater(context, rows), danger: true },
+    may('delete') && { name: 'Delete', run: () => deleteRows(context, rows), danger: true },
   ].flatMap(action => action || []);
 }
 

@@ -8,10 +8,12 @@ import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { useAction, useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
+import { useMay } from '../page/rights.js';
 import { go } from '../place.js';
 import { count, shown } from '../words.js';
 import { empty, removeContainer, survey } from './emptying.js';
 import { OpenUploads } from './multipart.js';
+import { useDependents } from './segments.js';
 
 /** @import { Asked, Container } from './model.js' */
 
@@ -38,7 +40,8 @@ function Removal({ close, account, container, deletes }) {
     await settle();
     return survey({ ...place, advance: more => setCounted(n => n + more) });
   });
-  const { run, busy, fault } = useAction(), isReady = found && name === container && !busy;
+  const { run, busy, fault } = useAction(), dependents = useDependents(place, ['']);
+  const isReady = found && dependents.isKnown && name === container && !busy;
   const start = () => isReady && run(async () => {
     await (deletes ? removeContainer : empty)({ ...place, advance: more => setDone(n => n + more) }, found);
     close(true);
@@ -52,6 +55,7 @@ function Removal({ close, account, container, deletes }) {
   return html`<${Dialog} title=${shown(`${verb} ${container}${whose}`)} close=${leave} onSubmit=${start}>
     ${found ? html`<${Losses} found=${found} deletes=${deletes} />`
     : !obstacle && html`<p class="late">Counting${counted > 0 && `: ${counted.toLocaleString()} so far`}</p>`}
+    ${dependents.warning}
     ${!obstacle && html`<${Field} label="To confirm, type its name" value=${name} set=${setName} readonly=${busy} />`}
     ${(busy || done > 0) && html`<progress max=${total} value=${done} aria-label="Deleted"></progress>
       <p>${done.toLocaleString()} of ${total.toLocaleString()} deleted</p>`}
@@ -62,7 +66,7 @@ function Removal({ close, account, container, deletes }) {
 
 /** @param {Container & {changed: () => unknown}} props `changed` hears when anything may have been deleted */
 export function Contents({ account, container, changed }) {
-  const [round, setRound] = useState(0);
+  const [round, setRound] = useState(0), may = useMay();
   /** @param {boolean} deletes */
   const remove = async deletes => {
     const isDone = await open(Removal, { account, container, deletes });
@@ -72,10 +76,10 @@ export function Contents({ account, container, changed }) {
     return changed();
   };
   return html`<${OpenUploads} key=${round} account=${account} container=${container} changed=${changed} />
-    <section class="file-contents"><div><h2>Empty this bucket</h2>
+    ${may('delete') && html`<section class="file-contents"><div><h2>Empty this bucket</h2>
       <p class="soft">Deletes all files, versions and unfinished uploads. The settings stay.</p></div>
-      <button class="danger" onClick=${() => remove(false)}>Empty bucket</button></section>
-    <section class="file-contents"><div><h2>Delete this bucket</h2>
+      <button class="danger" onClick=${() => remove(false)}>Empty bucket</button></section>`}
+    ${may('delete-bucket') && html`<section class="file-contents"><div><h2>Delete this bucket</h2>
       <p class="soft">With all that is in it, and its settings.</p></div>
-      <button class="danger" onClick=${() => remove(true)}>Delete bucket</button></section>`;
+      <button class="danger" onClick=${() => remove(true)}>Delete bucket</button></section>`}`;
 }

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { Change } from '../dialogs.js';
 import { html, Icon } from '../html.js';
 import { useAction } from '../page/loaded.js';
+import { useMay } from '../page/rights.js';
 
 /** @type {(set: (text: string) => void) => (event: {target: HTMLInputElement}) => void} */
 export const typed = set => event => set(event.target.value);
@@ -35,13 +36,15 @@ export function Edit({ name, edit, children }) {
  * A line of the details that needs a request, and a right, of its own.
  * @template T
  * @param {{title: string, state: import('../page/loaded.js').State<T>, children: (value: T) => unknown,
- *   change: (value: T) => Promise<unknown>}} props
+ *   change: (value: T) => Promise<unknown>, kind: import('../page/rights.js').Kind}} props `kind` of the change
  */
-export function Fact({ title, state: { value, fault, reload }, change, children }) {
+export function Fact({ title, state: { value, fault, isForbidden, reload }, change, kind, children }) {
+  const may = useMay();
+  if (isForbidden && !may('own')) return null;
   const line = fault ? html`<span class="soft">${fault}</span> <button class="text" onClick=${reload}>Try again<//>`
     : value === undefined ? html`<span class="late soft">Looking</span>`
-      : html`${children(value)} <${Edit} name=${'Change ' + title.toLowerCase()}
-        edit=${async () => await change(value) && reload()}>Change<//>`;
+      : html`${children(value)} ${may(kind) && html`<${Edit} name=${'Change ' + title.toLowerCase()}
+        edit=${async () => await change(value) && reload()}>Change<//>`}`;
   return html`<dt>${title}</dt><dd>${line}</dd>`;
 }
 

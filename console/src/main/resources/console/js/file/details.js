@@ -7,6 +7,7 @@ import { deleteRows } from '../deleting.js';
 import { html, Icon } from '../html.js';
 import { Loaded, useAction, useLoaded } from '../page/loaded.js';
 import { open } from '../page/open.js';
+import { mayCopy } from '../page/rights.js';
 import { link } from '../place.js';
 import { rulesOf } from '../readers.js';
 import { exactly, lastPart, moment, shown, sizeText, when } from '../words.js';
@@ -15,6 +16,7 @@ import { Encryption, WithoutKey } from './encryption.js';
 import { Lock } from './lock.js';
 import { Expiry, Metadata } from './metadata.js';
 import { Preview } from './preview.js';
+import { Segments } from './segments.js';
 import { Tags } from './tags.js';
 import { Versions } from './versions.js';
 
@@ -53,6 +55,7 @@ function Facts({ file, seen: { path, headers, own, version, locks, isReadable },
       <dd class="mono">${headers.get('etag')?.replaceAll('"', '')}</dd>`}
     ${headers.has('x-object-storage-class') && html`<dt>Storage class</dt>
       <dd>${headers.get('x-object-storage-class')}</dd>`}
+    <${Segments} file=${file} headers=${headers} />
     <${Encryption} headers=${headers} />
     <${Expiry} path=${path} headers=${own} changed=${changed} />
     <${Acl} file=${file} headers=${headers} changed=${changed} />
@@ -62,16 +65,20 @@ function Facts({ file, seen: { path, headers, own, version, locks, isReadable },
     ${isReadable && html`<${Metadata} path=${path} headers=${own} changed=${changed} />`}`;
 }
 
-/** @param {{context: Context, name: string, isReadable: boolean}} props */
-function Buttons({ context, name, isReadable }) {
-  const { run, fault } = useAction(), row = { name };
+/** @param {{context: Context, name: string, seen: Seen}} props */
+function Buttons({ context, name, seen: { isReadable, headers } }) {
+  const { run, fault } = useAction(), { may } = context, row = { name, bytes: Number(headers.get('content-length')) };
   const download = () => save(pathOf(context.account, context.container, name));
-  const remove = html`<button class="quiet danger" onClick=${() => deleteRows(context, [row])}>Delete</button>`;
+  const remove = may('delete')
+    && html`<button class="quiet danger" onClick=${() => deleteRows(context, [row])}>Delete</button>`;
   if (!isReadable) return html`<div class="acts second">${remove}</div>`;
   return html`<div class="acts"><button class="main" onClick=${() => run(download)}><${Icon} name="down" />Download<//>
-      <button onClick=${() => open(Share, { context, name })}><${Icon} name="link" />Share link</button></div>
-    <div class="acts second"><button class="quiet" onClick=${() => renameRow(context, row)}>Rename or move</button>
-      <button class="quiet" onClick=${() => copyRow(context, row)}>Copy</button>${remove}</div>
+      ${may('own') && html`<button onClick=${() => open(Share, { context, name })}>
+        <${Icon} name="link" />Share link</button>`}</div>
+    <div class="acts second">
+      ${may('delete') && html`<button class="quiet" onClick=${() => renameRow(context, row)}>Rename or move</button>`}
+      ${mayCopy(may) && html`<button class="quiet" onClick=${() => copyRow(context, row)}>Copy</button>`}
+      ${remove}</div>
     ${fault && html`<p class="wrong" role="alert">${fault}</p>`}`;
 }
 
@@ -98,7 +105,7 @@ export function Details({ context, name, listed, close, enlarge, refresh }) {
       ${seen.isReadable
     ? html`<${Preview} key=${'preview ' + content} path=${seen.path} name=${name} headers=${seen.headers} />`
     : html`<${WithoutKey} headers=${seen.headers} reload=${state.reload} />`}
-      <${Buttons} context=${context} name=${name} isReadable=${seen.isReadable} />
+      <${Buttons} context=${context} name=${name} seen=${seen} />
       <${Facts} key=${content} file=${file} seen=${seen} changed=${changed} />`
     : html`<p role="alert">This file is not there any more.</p>`}
     ${seen.hasVersions && html`<${Versions} file=${file} seen=${seen} locks=${seen.locks} changed=${changed} />`}`;

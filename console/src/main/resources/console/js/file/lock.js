@@ -84,6 +84,7 @@ export function Lock({ file }) {
   const retain = async () => open(EditRetention, { file, old: await retentionOf(file) });
   /** @param {Retention} now */
   const inWords = now => (now ? `${MODES[now.mode][0]}, until ${exactly(now.until)}` : 'none');
-  return html`<${Fact} title="Retention" state=${retention} change=${retain}>${inWords}<//>
-    <${Fact} title="Legal hold" state=${hold} change=${turn}>${(/** @type {boolean} */ on) => (on ? 'on' : 'off')}<//>`;
+  return html`<${Fact} title="Retention" kind="lock" state=${retention} change=${retain}>${inWords}<//>
+    <${Fact} title="Legal hold" kind="lock" state=${hold} change=${turn}>
+      ${(/** @type {boolean} */ on) => (on ? 'on' : 'off')}<//>`;
 }

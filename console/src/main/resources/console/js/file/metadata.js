@@ -7,6 +7,7 @@ import { change, metadata } from '../fields.js';
 import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { open } from '../page/open.js';
+import { useMay } from '../page/rights.js';
 import { shown, when } from '../words.js';
 import { Check, Edit, inFuture, localTime, Pairs } from './controls.js';
 
@@ -19,7 +20,7 @@ const storedNow = async path => (await ask('HEAD', path + '?symlink=get')).heade
 
 /** @param {Stored & {changed: () => unknown}} props */
 export function Metadata({ path, headers, changed }) {
-  const pairs = metadata(headers).filter(([name]) => name !== 'mtime');
+  const pairs = metadata(headers).filter(([name]) => name !== 'mtime'), may = useMay();
   /** @param {string[][]} wanted */
   const send = async wanted => {
     const bad = wanted.find(([name]) => !/^[A-Za-z0-9_.-]+$/.test(name));
@@ -29,7 +30,7 @@ export function Metadata({ path, headers, changed }) {
   };
   const about = 'An empty value removes the line.';
   const edit = async () => open(Pairs, { title: 'Metadata', about, given: metadata(await storedNow(path)), send });
-  return html`<section><h3>Metadata<${Edit} edit=${edit}>Edit<//></h3>
+  return html`<section><h3>Metadata${may('write') && html`<${Edit} edit=${edit}>Edit<//>`}</h3>
     ${pairs.length ? html`<dl>${pairs.map(([name, value]) => html`<dt>${name}</dt><dd>${shown(value)}</dd>`)}</dl>`
     : html`<p class="soft">No metadata.</p>`}</section>`;
 }
@@ -53,10 +54,10 @@ function EditExpiry({ close, path, headers }) {
 export function Expiry({ path, headers, changed }) {
   const own = Number(headers.get('x-delete-at')), byRule = Number(headers.get('x-object-lifecycle-delete-at'));
   const isRuled = byRule > 0 && !(own && own < byRule), first = isRuled ? byRule : own;
-  const rule = shown(decodeURIComponent(headers.get('x-object-lifecycle-rule') ?? ''));
+  const rule = shown(decodeURIComponent(headers.get('x-object-lifecycle-rule') ?? '')), may = useMay();
   return html`<dt>Expires</dt><dd>${first ? when(new Date(first * 1000)) : 'never'}
     ${isRuled ? `, by the lifecycle rule “${rule}” ` : ' '}
-    ${!headers.has(KEY_PROBLEM) && html`<button class="text"
+    ${!headers.has(KEY_PROBLEM) && may('write') && html`<button class="text"
       onClick=${async () => await open(EditExpiry, { path, headers }) && changed()}>
       ${isRuled ? 'Set an earlier date' : own ? 'Change' : 'Set a date'}</button>`}</dd>`;
 }

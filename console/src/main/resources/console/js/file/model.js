@@ -3,7 +3,8 @@
 
 /**
  * @typedef {{account: string, container: string}} Container
- * @typedef {Container & {folder: string, again: () => void}} Context the open folder; `again` loads it anew
+ * @typedef {Container & {folder: string, again: () => void, may: import('../page/rights.js').May}} Context the open
+ *   folder; `again` loads it anew
  * @typedef {Container & {name: string, version?: string}} StoredFile without a version, the current one
  * @typedef {{name: string, folder?: boolean, bytes?: number}} Row
  * @typedef {{name: string, bytes: number, last_modified: string, version_id: string, is_latest: boolean}} Version

@@ -4,6 +4,7 @@ import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
+import { useMay } from '../page/rights.js';
 import { documentOf, s3 } from '../s3/client.js';
 import { all, child, textOf } from '../s3/xml.js';
 import { count, shown, sizeText, when } from '../words.js';
@@ -44,17 +45,20 @@ async function partsOf(upload) {
 /** @param {{upload: Upload, changed: () => unknown}} props */
 function One({ upload, changed }) {
   const parts = useLoaded(() => partsOf(upload)), name = shown(upload.key), title = `Abort the upload of ${name}`;
+  const may = useMay();
   const text = 'Its parts will be gone for good. A program that is still sending it will fail.';
   const end = async () => await confirmed({ title, text, act: 'Abort upload', send: () => abort(upload) }) && changed();
   return html`<li><span>${name}<small>Begun ${when(upload.begun)}${upload.by && ` by ${shown(upload.by)}`}
     ${parts.value && ` · ${parts.value}`}</small></span>
-    <button class="quiet danger" aria-label=${title} onClick=${end}>Abort</button></li>`;
+    ${may('abort') && html`<button class="quiet danger" aria-label=${title} onClick=${end}>Abort</button>`}</li>`;
 }
 
 /** @param {Container & {changed: () => unknown}} props */
 export function OpenUploads({ changed, ...place }) {
   const { state, isFirst, pager } = usePages((/** @type {Upload | undefined} */ after) => uploadsIn(place, PAGE, after),
     'Previous uploads', 'More uploads');
+  const may = useMay();
+  if (state.isForbidden && !may('own')) return null;
   /** @param {{uploads: Upload[]}} page */
   const show = ({ uploads }) => html`<p class="soft">${uploads.length
     ? 'These multipart uploads are unfinished. Their parts take space until an upload is completed or aborted.'

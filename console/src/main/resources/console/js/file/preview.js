@@ -4,7 +4,7 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { ask, pathOf, ticket } from '../api.js';
 import { Dialog } from '../dialogs.js';
 import { html } from '../html.js';
-import { Loaded, useLoaded } from '../page/loaded.js';
+import { Loaded, useAction, useLoaded } from '../page/loaded.js';
 import { lastPart, shown, sizeText } from '../words.js';
 
 const FIRST = 65_536;
@@ -90,12 +90,13 @@ function Large({ path, name }) {
 
 /**
  * Closes with the name that was shown last.
- * @param {import('./model.js').Asked & import('./model.js').Container & {names: string[], first: string}} props
+ * @param {import('./model.js').Asked & import('./model.js').Container & {first: string, hasOthers: boolean,
+ *   neighbour: (name: string, step: number) => Promise<string>}} props
  */
-export function LargePreview({ close, account, container, names, first }) {
-  const [at, setAt] = useState(names.indexOf(first)), name = names[at], end = () => close(name);
+export function LargePreview({ close, account, container, first, hasOthers, neighbour }) {
+  const [name, setName] = useState(first), end = () => close(name), { run, fault } = useAction();
   /** @param {number} by */
-  const step = by => setAt((at + by + names.length) % names.length);
+  const step = by => run(async () => setName(await neighbour(name, by)));
   useLayoutEffect(() => {
     /** @param {KeyboardEvent} event */
     const key = event => {
@@ -110,9 +111,10 @@ export function LargePreview({ close, account, container, names, first }) {
     addEventListener('keydown', key, true);
     return () => removeEventListener('keydown', key, true);
   });
-  return html`<${Dialog} title=${shown(lastPart(name))} close=${end} onSubmit=${end}>
+  return html`<${Dialog} title=${shown(lastPart(name))} light close=${end} onSubmit=${end}>
     <div class="large-preview"><${Large} key=${name} path=${pathOf(account, container, name)} name=${name} /></div>
-    <div class="end">${names.length > 1 && html`<button type="button" onClick=${() => step(-1)}>Previous</button>
+    ${fault && html`<p class="wrong" role="alert">${fault}</p>`}
+    <div class="end">${hasOthers && html`<button type="button" onClick=${() => step(-1)}>Previous</button>
       <button type="button" onClick=${() => step(1)}>Next</button>`}
       <button class="main" autofocus>Close</button></div><//>`;
 }

@@ -21,7 +21,7 @@ const KEYS = [
 ];
 
 export const showShortcuts = () => question((/** @type {import('./model.js').Asked} */ { close }) => html`
-  <${Dialog} title="Keyboard shortcuts for files" close=${close} onSubmit=${close}>
+  <${Dialog} title="Keyboard shortcuts for files" light close=${close} onSubmit=${close}>
     <dl class="shortcuts">${KEYS.map(([keys, text]) => html`
       <dt>${keys.split(', ').map(key => html`<kbd>${key}</kbd>`)}</dt><dd>${text}</dd>`)}</dl>
     <div class="end"><button>Close</button></div><//>`);

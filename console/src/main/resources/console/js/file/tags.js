@@ -28,5 +28,5 @@ export function Tags({ file, changed }) {
   const show = tags => (tags.length
     ? tags.map(([key, value]) => html`<span class="file-tag">${shown(value ? `${key} = ${value}` : key)}</span>`)
     : 'none');
-  return html`<${Fact} title="Tags" state=${state} change=${change}>${show}<//>`;
+  return html`<${Fact} title="Tags" kind="tag" state=${state} change=${change}>${show}<//>`;
 }

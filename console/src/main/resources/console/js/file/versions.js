@@ -9,6 +9,7 @@ import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded, useAction } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
+import { useMay } from '../page/rights.js';
 import { exactly, moment, sizeText } from '../words.js';
 import { Lock } from './lock.js';
 import { Tags } from './tags.js';
@@ -25,16 +26,21 @@ const refuse = fault => { throw new Error(aboutVersions(fault)); };
 const timeOf = row =>
   exactly(row.version_id === 'null' ? moment(row.last_modified) : new Date(parseFloat(row.version_id) * 1000));
 
-/** @type {(row: Version, before?: Version) => string} */
-function afterDeletion(row, before) {
+/**
+ * The next row need not become current: an earlier version may have been restored.
+ * @type {(row: Version, others?: Version[]) => string} the others, if all are known
+ */
+function afterDeletion(row, others) {
   if (!row.is_latest) return 'What is current stays as it is.';
-  if (before && !isMarker(before)) return `The version of ${timeOf(before)} becomes current, and can be read again.`;
-  return before ? 'A delete marker is next, so the file counts as deleted.' : 'Nothing of the file is left then.';
+  if (others?.length === 0) return 'Nothing of the file is left then.';
+  if (others?.every(isMarker)) return 'A delete marker is next, so the file counts as deleted.';
+  return others?.length === 1 ? `The version of ${timeOf(others[0])} becomes current, and can be read again.`
+    : 'Another version may become current, and can then be read again.';
 }
 
-/** @param {Props & {row: Version, before?: Version}} props */
-function Actions({ file, locks, changed, row, before }) {
-  const { account, container, name } = file, { run, fault } = useAction();
+/** @param {Props & {row: Version, others?: Version[]}} props */
+function Actions({ file, locks, changed, row, others }) {
+  const { account, container, name } = file, { run, fault } = useAction(), may = useMay();
   const kind = isMarker(row) ? 'delete marker' : 'version', version = { ...file, version: row.version_id };
   const title = isMarker(row) ? 'Delete this marker' : 'Delete version';
   const restore = async () => {
@@ -44,7 +50,7 @@ function Actions({ file, locks, changed, row, before }) {
   };
   const remove = async () => await confirmed({
     title,
-    text: `The ${kind} of ${timeOf(row)} will be gone for good. ${afterDeletion(row, before)}`,
+    text: `The ${kind} of ${timeOf(row)} will be gone for good. ${afterDeletion(row, others)}`,
     act: 'Delete for good',
     send: () => removeVersion(account, container, row).catch(refuse),
   }) && changed();
@@ -52,14 +58,14 @@ function Actions({ file, locks, changed, row, before }) {
   const isEarlier = !isMarker(row) && !row.is_latest;
   return html`<div class="acts">
     ${isEarlier && html`<button class="quiet" onClick=${() => run(download)}>Download</button>
-      <button class="quiet" onClick=${() => run(restore)}>Restore</button>`}
-    <button class="quiet danger" onClick=${remove}>${title}</button></div>
+      ${may('write') && html`<button class="quiet" onClick=${() => run(restore)}>Restore</button>`}`}
+    ${may('delete-versions') && html`<button class="quiet danger" onClick=${remove}>${title}</button>`}</div>
     ${fault && html`<p class="wrong" role="alert">${fault}</p>`}
     ${isEarlier && html`<dl><${Tags} file=${version} changed=${() => {}} />
       ${locks && html`<${Lock} file=${version} />`}</dl>`}`;
 }
 
-/** @param {Props & {row: Version, before?: Version}} props */
+/** @param {Props & {row: Version, others?: Version[]}} props */
 function One(props) {
   const [isOpen, setOpen] = useState(false), { row } = props;
   return html`<details onToggle=${(/** @type {ToggleEvent} */ event) => setOpen(event.newState === 'open')}>
@@ -70,7 +76,7 @@ function One(props) {
 /** @param {Props & {seen: object}} props the list is loaded again when `seen` changes */
 export function Versions({ seen, ...props }) {
   const { account, container, name } = props.file;
-  const { state, pager } = usePages(async (/** @type {string | undefined} */ version) => {
+  const { state, isFirst, pager } = usePages(async (/** @type {string | undefined} */ version) => {
     const after = version ? { marker: name, version_marker: version } : {};
     /** @type {{rows: Version[]}} */
     const { rows } = await list(pathOf(account, container), { versions: '', prefix: name, limit: PAGE + 1, ...after })
@@ -82,8 +88,8 @@ export function Versions({ seen, ...props }) {
   useLayoutEffect(() => { if (seen !== first.current) state.reload(); }, [seen]);
   /** @param {{rows: Version[]}} page */
   const show = ({ rows }) => html`${!rows.length && html`<p class="soft">No versions.</p>`}
-    ${rows.slice(0, PAGE).map((row, i) =>
-    html`<${One} key=${row.version_id} ...${props} row=${row} before=${rows[i + 1]} />`)}`;
+    ${rows.slice(0, PAGE).map(row => html`<${One} key=${row.version_id} ...${props} row=${row}
+      others=${isFirst && rows.length <= PAGE ? rows.filter(other => other !== row) : undefined} />`)}`;
   return html`<section class="file-versions"><h3>Versions</h3>
     <${Loaded} state=${state} what="versions">${show}<//>${pager}</section>`;
 }

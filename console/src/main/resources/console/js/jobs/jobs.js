@@ -7,6 +7,7 @@ import { html } from '../html.js';
 import { usePolled } from '../machines/status.js';
 import { Field } from '../page/controls.js';
 import { Loaded, messageOf } from '../page/loaded.js';
+import { managesCluster } from '../page/rights.js';
 import { Table } from '../page/table.js';
 import { count, lasting, shown, sizeText } from '../words.js';
 import { purposeOf } from './purposes.js';
@@ -34,14 +35,14 @@ const titleOf = text => shown(text.replace(/^replication(?= |$)/, 'repair'));
 /** @param {Progress} progress */
 function progressText({ unit, done, left, errors, seconds_left: seconds }) {
   /** @param {number} number */
-  const amount = number => (unit === 'bytes' ? sizeText(number) : count(number, unit, unit));
+  const amount = number => (unit === 'bytes' ? sizeText(number) : count(number, unit.replace(/s$/, ''), unit));
   return [`${amount(done)} done`, left && `${amount(left)} left`, seconds && lasting(seconds),
     errors && count(errors, 'error')].filter(Boolean).join(', ');
 }
 
 /** @param {Job} job */
 const rateText = ({ rate }) => Object.entries(rate).filter(([, most]) => most > 0)
-  .map(([name, most]) => `${(most / LIMITS[name][1]).toLocaleString()} ${LIMITS[name][0]}`).join(', ');
+  .map(([name, most]) => count(most / LIMITS[name][1], LIMITS[name][0].replace(/s$/, ''), LIMITS[name][0])).join(', ');
 
 /** @param {{job: Job, close: Function}} props */
 function NewRate({ job, close }) {
@@ -50,9 +51,10 @@ function NewRate({ job, close }) {
   const send = () => steerJob('rate', { name: job.name, rate: Object.fromEntries(changed) });
   return html`<${Change} close=${close} title=${`Rate of ${titleOf(job.name)}`} act="Set the rate" send=${send}>
     ${Object.entries(job.rate).map(([name, most]) => html`<${Field} label=${`${LIMITS[name][0]} a second`}
-      type="number" step="any" min="1" value=${typed[name] ?? String(most ? most / LIMITS[name][1] : '')}
+      type="number" step="any" min="1" placeholder="no limit"
+      value=${typed[name] ?? String(most ? most / LIMITS[name][1] : '')}
       set=${(/** @type {string} */ text) => type({ ...typed, [name]: text })} />`)}
-    <p class="soft">It holds ${job.controls.rate.text}.</p><//>`;
+    <p class="soft">An empty field sets no limit. The rate holds ${job.controls.rate.text}.</p><//>`;
 }
 
 /** @param {{job: Job, reload: () => unknown}} props */
@@ -97,11 +99,12 @@ export function Jobs() {
     html`<span class=${['paused', 'failed'].includes(job.state) ? 'wrong' : ''}>${job.state}</span>`,
     progressText(job.progress),
     rateText(job),
-    html`<${Actions} job=${job} reload=${state.reload} />`];
+    ...managesCluster() ? [html`<${Actions} job=${job} reload=${state.reload} />`] : []];
   /** @param {string} label @param {Job[]} jobs */
   const table = (label, jobs) => html`<section class="lately"><h2>${label}</h2>
     ${jobs.length === 0 && html`<p class="soft">None.</p>`}
-    <${Table} label=${label} columns=${COLUMNS} rows=${jobs.map(row)} /></section>`;
+    <${Table} label=${label} stacks columns=${COLUMNS.slice(0, managesCluster() ? undefined : -1)}
+      rows=${jobs.map(row)} /></section>`;
   return html`<div class="say"><h1>Jobs and services</h1>
       <p>A job has an end. Services run on every server, and most share the rate limits of repair.</p></div>
     <${Loaded} state=${state} what="jobs and services">${(/** @type {Listing} */ { jobs, missing }) => html`

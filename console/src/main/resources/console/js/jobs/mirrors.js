@@ -5,6 +5,7 @@ import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { json } from '../page/json.js';
 import { messageOf } from '../page/loaded.js';
+import { managesCluster } from '../page/rights.js';
 import { Table } from '../page/table.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
 
@@ -63,18 +64,18 @@ function row(mirror) {
     html`<span class=${TROUBLE.includes(state) ? 'wrong' : ''}>${state.replace('_', ' ')}</span>`,
     backlogText(mirror.backlog),
     behind(mirror),
-    html`<${Actions} mirror=${mirror} />`];
+    ...managesCluster() ? [html`<${Actions} mirror=${mirror} />`] : []];
 }
 
 /** @param {string} label @param {string[][]} columns @param {unknown[][]} rows */
 const table = (label, columns, rows) => html`<section class="lately"><h2>${label}</h2>
   ${rows.length === 0 && html`<p class="soft">None.</p>`}
-  <${Table} label=${label} columns=${columns} rows=${rows} /></section>`;
+  <${Table} label=${label} stacks columns=${columns} rows=${rows} /></section>`;
 
 /** @param {{mirrors: Overview}} status */
 function tables({ mirrors: { sending, receiving, more, unknown } }) {
   if (unknown) return html`<p class="wrong">Their state is unknown: ${shown(unknown)}</p>`;
-  return html`${table('From this cluster', SENDING, sending.map(row))}
+  return html`${table('From this cluster', SENDING.slice(0, managesCluster() ? undefined : -1), sending.map(row))}
     ${more && html`<p class="soft">These need the most attention. <code>martlet mirror status</code> lists all.</p>`}
     ${table('To this cluster', RECEIVING, receiving.map(one =>
       [shown(one.bucket), one.id, one.held_since ? when(one.held_since) : '']))}`;

@@ -22,7 +22,8 @@ import { json } from '../page/json.js';
  * @typedef {Key & {secret_access_key: string}} NewKey
  * @typedef {{keys: Key[], next?: string, max_life_seconds?: number}} Page
  * @typedef {{auth: string, s3?: string, region?: string}} Endpoints
- * @typedef {{user: string, operator: boolean, external: boolean, endpoints: Endpoints}} Session
+ * @typedef {{user: string, operator: boolean, manages_cluster: boolean, owner: boolean, creates_buckets: boolean,
+ *   external: boolean, endpoints: Endpoints}} Session
  */
 
 /**

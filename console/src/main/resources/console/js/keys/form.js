@@ -32,6 +32,8 @@ function wanted({ user, description, life, end, may, scope, bucket, policy }) {
   if (scope === 'bucket' && bucket.includes('/')) {
     throw new Error('The name of a bucket has no slash. For a folder, choose “A policy” and its template.');
   }
+  const placeholder = scope === 'policy' && /:::(BUCKET)\b|["/](FOLDER)\//.exec(policy);
+  if (placeholder) throw new Error(`Put your own name in place of ${placeholder[1] ?? placeholder[2]}.`);
   return {
     user,
     description,

@@ -27,8 +27,10 @@ const OfAll = () => page('Access keys of all accounts', 'Operators who may chang
 
 /** @param {Props} props */
 export function Keys({ place, session }) {
-  const pages = [['', 'Your keys', Own], ['account', 'This account', OfAccount]];
-  if (session.operator) pages.push(['all', 'All accounts', OfAll]);
+  /** @type {[string, string, Function][]} */
+  const pages = [['', 'Your keys', Own]];
+  if (session.owner || session.manages_cluster) pages.push(['account', 'This account', OfAccount]);
+  if (session.manages_cluster) pages.push(['all', 'All accounts', OfAll]);
   if (!session.external) pages.push(['password', 'Your password', Password]);
   return html`<${Menu} key=${session.user} label="Access keys" place=${place} session=${session} pages=${pages} />`;
 }

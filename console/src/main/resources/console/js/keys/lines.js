@@ -10,6 +10,7 @@ import { shown } from '../words.js';
  * @property {string} id
  * @property {string} secret
  * @property {string} bucket may be empty
+ * @property {boolean} createsBuckets whether the key may do that
  * @property {string} authority a file of certificates to trust; may be empty
  */
 
@@ -38,10 +39,11 @@ export const S3_PROGRAMS = {
   },
   rclone: {
     about: 'Paste this into bash or zsh. It saves the remote “martlet”, in place of an earlier one of that name.',
-    lines: ({ url, region, id, secret, bucket, authority }) => [
+    lines: ({ url, region, id, secret, bucket, createsBuckets, authority }) => [
       // Older versions fail with this variable, which the lines for aws set.
       ...authority ? ['unset AWS_CA_BUNDLE'] : [],
-      `rclone config create martlet s3 provider=Other ${bucket && 'no_check_bucket=true '}\\`,
+      // Without this option, rclone tries to create the bucket before an upload.
+      `rclone config create martlet s3 provider=Other ${bucket || !createsBuckets ? 'no_check_bucket=true ' : ''}\\`,
       `  endpoint=${quoted(url)} region=${quoted(region)} \\`,
       `  access_key_id=${quoted(id)} \\`,
       `  secret_access_key=${quoted(secret)} > /dev/null`,

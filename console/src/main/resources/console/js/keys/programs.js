@@ -41,10 +41,13 @@ export function Programs({ session, made, withSwift }) {
   if (!name) return html`<p class="wrong">Access keys are for the S3 API, which is turned off at this proxy.</p>`;
   const program = S3_PROGRAMS[name];
   const id = made?.access_key_id ?? 'YOUR_ACCESS_KEY_ID', secret = made?.secret_access_key ?? 'YOUR_SECRET_ACCESS_KEY';
+  const isUnlimited = !made || (made.user === session.user && !made.policy);
+  const createsBuckets = isUnlimited && (session.owner || session.manages_cluster);
   return html`<${Choice} label="Program" value=${name} set=${choose} options=${names.map(one => [one, one])} />
     <div>${program
       ? html`<p class="soft">${program.about}</p>
-        <${Terminal} key=${name} lines=${program.lines({ url, region, id, secret, bucket, authority })} />`
+        <${Terminal} key=${name}
+          lines=${program.lines({ url, region, id, secret, bucket, createsBuckets, authority })} />`
       : html`<${Swift} session=${session} bucket=${bucket} authority=${authority} />`}</div>
     <div class="keys-pair">
       <${Field} label="Bucket, if the key may not list them all" value=${bucket} set=${setBucket} />

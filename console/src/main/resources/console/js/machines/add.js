@@ -20,7 +20,7 @@ import { Move } from './plan.js';
 function Field({ label, place, usual }) {
   /** @param {{target: HTMLInputElement}} event */
   const keep = event => go({ ...place, object: event.target.value }, true);
-  return html`<label>${label}<input defaultValue=${place.object} placeholder=${usual} onChange=${keep}
+  return html`<label>${label}<input defaultValue=${place.object} placeholder=${usual} onInput=${keep}
     maxlength="253" autocapitalize="off" spellcheck=${false} /></label>`;
 }
 

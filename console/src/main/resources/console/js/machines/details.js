@@ -1,8 +1,10 @@
 // @ts-check
 // The list of machines, and the pages of one machine and one disk.
 import { html } from '../html.js';
+import { managesCluster } from '../page/rights.js';
 import { WideTable } from '../page/table.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
+import { LastSteps, LeftDisks } from './last-steps.js';
 import { bayOf, diskState, failureOf, isLeaving, machineState, nameOf, percent } from './model.js';
 import { capital, Facts, linkTo, Say } from './parts.js';
 import { Changes, ProgressOf } from './plan.js';
@@ -35,14 +37,14 @@ const machineMark = machine =>
   html`<span class=${machine.server?.reachable === false ? 'wrong' : ''}>${machineState(machine)}</span>`;
 
 /** @param {{links: Record<string, string>}} props */
-const Tasks = ({ links }) => html`<div class="acts tasks">
+const Tasks = ({ links }) => managesCluster() && html`<div class="acts tasks">
   ${Object.entries(links).map(([name, href]) => html`<a class="button" href=${href}>${name}</a>`)}</div>`;
 
 /** @param {{cluster: Cluster}} props */
-function Pending({ cluster: { record, progress } }) {
+function Pending({ cluster: { record, progress, status } }) {
   const pending = record?.pending ?? [], isOpen = progress && progress.state !== 'DONE';
   return (isOpen || pending.length > 0) && html`<div class="move">
-    ${isOpen ? html`<${ProgressOf} progress=${progress} />`
+    ${isOpen ? html`<${ProgressOf} progress=${progress} status=${status} />`
       : html`<div class="moving"><p><b>Waits to be applied</b></p><${Changes} lines=${pending} /></div>`}
     ${progress?.state !== 'RUNNING' && html`<p><a class="button" href=${linkTo({}, 'apply')}>Show the plan</a></p>`}
   </div>`;
@@ -53,7 +55,8 @@ export function MachineList({ cluster }) {
   const { machines, status: { copies } } = cluster, disks = machines.flatMap(machine => machine.disks);
   return html`<${Say} title=${`${count(machines.length, 'machine')} with ${count(disks.length, 'disk')}`}>
       ${copies.now} ${copies.later}<//>
-    <${Pending} cluster=${cluster} /><${Tasks} links=${{ 'Add a machine': linkTo({}, 'add') }} />
+    <${Pending} cluster=${cluster} /><${LastSteps} cluster=${cluster} />
+    <${Tasks} links=${{ 'Add a machine': linkTo({}, 'add') }} />
     <${WideTable} label="Machines" heads=${['Machine', 'State', 'Disks', 'Fullest', 'Zone', 'Version']}
       rows=${machines.map(machine => [
         html`<a href=${linkTo({ machine })}>${machine.name}</a>`,
@@ -76,6 +79,7 @@ function Heading(subject) {
 export function MachinePage(subject) {
   const { machine } = subject, { server } = machine, uptime = server?.uptime_seconds;
   return html`<${Heading} ...${subject} />
+    <${LeftDisks} machine=${machine} bays=${subject.cluster.record ? subject.local.disks : []} />
     <${Facts} rows=${{
       State: machineMark(machine),
       Zone: zoneOf(machine),
@@ -85,7 +89,7 @@ export function MachinePage(subject) {
     }} />
     <${Tasks} links=${{
       'Add a disk': linkTo(subject, 'add'),
-      'Replace this machine': linkTo(subject, 'swap'),
+      ...!isLeaving(subject) && { 'Replace this machine': linkTo(subject, 'swap') },
       [isLeaving(subject) ? 'Follow or undo its removal' : 'Remove this machine']: linkTo(subject, 'remove'),
     }} />
     <${WideTable} label="Disks" heads=${['Disk', 'State', 'Size', 'Full', 'Records', 'Directory']}
@@ -122,7 +126,7 @@ export function DiskPage(subject) {
       ...device && figuresOf(device),
     }} />
     <${Tasks} links=${{
-      ...!failureOf(disk) && { 'Replace this disk': linkTo(subject, 'replace') },
+      ...!failureOf(disk) && !isLeaving(subject) && { 'Replace this disk': linkTo(subject, 'replace') },
       [isLeaving(subject) ? 'Follow or undo its removal' : 'Remove this disk']: linkTo(subject, 'remove'),
     }} />`;
 }

@@ -7,7 +7,7 @@ import { Loaded } from '../page/loaded.js';
 import { shown } from '../words.js';
 import { AddDisk, AddMachine } from './add.js';
 import { DiskPage, MachineList, MachinePage } from './details.js';
-import { bareMachine, bayOf, hasLeft, hostOf, machinesOf, nameOf } from './model.js';
+import { bareMachine, bayOf, hasLeft, hostOf, isLeaving, machinesOf, nameOf } from './model.js';
 import { Blind, capital, linkTo, NotKnown, OutOfDate, Say } from './parts.js';
 import { Move } from './plan.js';
 import { Keep, Remove, Swap } from './remove.js';
@@ -30,6 +30,17 @@ const OF_CLUSTER = new Map(Object.entries({ add: AddMachine, apply: Apply }));
 const OF_MACHINE = new Map(Object.entries({ ...OF_BOTH, add: AddDisk }));
 const OF_DISK = new Map(Object.entries({ ...OF_BOTH, replace: ReplaceDisk }));
 
+/**
+ * Once its removal has begun, a replacement has only the steps of that removal left.
+ * @type {(subject: Subject, task: string, wasSeen: boolean) => Function}
+ */
+function pageOf(subject, task, wasSeen) {
+  const isRemoval = ['remove', 'swap', 'replace'].includes(task);
+  if (hasLeft(subject)) return isRemoval || wasSeen ? Remove : Unknown;
+  if (isRemoval && isLeaving(subject)) return Remove;
+  return subject.disk ? OF_DISK.get(task) ?? DiskPage : OF_MACHINE.get(task) ?? MachinePage;
+}
+
 /** @param {{children?: unknown}} props */
 const Trail = ({ children }) =>
   html`<nav class="trail" aria-label="Path"><a href=${linkTo({})}>All machines</a>${children}</nav>`;
@@ -47,9 +58,7 @@ function OfMachine({ cluster, place }) {
   const page = local => {
     const subject = { cluster, place, machine, disk, local };
     if (!hasLeft(subject) || bayOf(subject)) seen.add(name);
-    const Page = disk ? OF_DISK.get(task) ?? DiskPage : OF_MACHINE.get(task) ?? MachinePage;
-    return html`<${hasLeft(subject) && Page !== Remove ? Unknown : Page} key=${name} ...${subject}
-      wasSeen=${seen.has(name)} />`;
+    return html`<${pageOf(subject, task, seen.has(name))} key=${name} ...${subject} wasSeen=${seen.has(name)} />`;
   };
   return html`<${Trail}>${known && (disk || task) && html`<a href=${linkTo({ machine })}>${machine.name}</a>`}
       ${disk && task && machine.disks.includes(disk) && html`<a href=${linkTo({ machine, disk })}>${shown(name)}</a>`}

@@ -29,7 +29,8 @@ export const command = ({ installation, cluster_file: file }, ...words) =>
   ['martlet', ...words, ...(installation === 'TRIAL' ? ['--cluster', file] : [])].map(quoted).join(' ');
 
 /** @param {string} text */
-export const capital = text => shown(text.charAt(0).toUpperCase() + text.slice(1));
+export const capital = text =>
+  shown(text.startsWith('martlet ') ? text : text.charAt(0).toUpperCase() + text.slice(1));
 
 /** @param {{title: string, children?: unknown}} props */
 export const Say = ({ title, children }) =>

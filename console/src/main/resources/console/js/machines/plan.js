@@ -3,8 +3,10 @@
 import { useEffect } from 'preact/hooks';
 import { confirmPlan, planFor } from '../page/operations.js';
 import { Change, question } from '../dialogs.js';
+import { Fix } from '../fix.js';
 import { html } from '../html.js';
 import { Loaded, useLoaded } from '../page/loaded.js';
+import { managesCluster } from '../page/rights.js';
 import { WideTable } from '../page/table.js';
 import { Terminal } from '../terminal.js';
 import { count, lasting, shown, sizeText, when } from '../words.js';
@@ -30,18 +32,22 @@ export const duration = seconds => (seconds < 30 ? 'less than a minute' : lastin
 export const Changes = ({ lines }) =>
   html`<ul class="planned">${lines.map(one => html`<li>${capital(one)}</li>`)}</ul>`;
 
-/** @param {{progress: Progress}} props */
-export function ProgressOf({ progress: { by, started_millis: started, state, changes, figures, reasons } }) {
+/** @param {{progress: Progress, status: Cluster['status']}} props */
+export function ProgressOf({ progress: { by, started_millis: started, state, changes, figures, reasons }, status }) {
+  const pause = status.warnings.find(one => one.kind === 'REPLICATION_PAUSED'), isPaused = state === 'RUNNING' && pause;
   const { step, steps, copied, bytes, partitions, seconds_left: left } = figures;
   const title = { RUNNING: 'The data is moving', DONE: 'The last change is done', STOPPED: 'The change has stopped' };
-  return html`<div class="moving"><p role="status"><b class=${state === 'STOPPED' ? 'wrong' : ''}>${title[state]}</b>
+  return html`<div class="moving"><p role="status"><b class=${state === 'STOPPED' || isPaused ? 'wrong' : ''}>
+      ${isPaused ? 'The move waits, because repair is paused' : title[state]}</b>
       <span class="soft"> – begun by ${shown(by)}, ${when(new Date(started))}</span></p>
     <${Changes} lines=${changes} />
     ${state === 'RUNNING' && html`
       <progress aria-label="Copied" max=${Math.max(1, bytes)} value=${copied} />
       <p>${step ? `Step ${step} of ${steps}: ` : 'The servers compare their replicas first. '}${bytes > copied
-        ? `${sizeText(copied)} of ${sizeText(bytes)} copied, ${duration(left)} left.` : `${sizeText(copied)} copied.`}
+        ? `${sizeText(copied)} of ${sizeText(bytes)} copied${isPaused ? '' : `, ${duration(left)} left`}.`
+        : `${sizeText(copied)} copied.`}
         ${partitions > 0 ? ` ${count(partitions, 'partition')} to go through. ` : ' '}You can close this page.</p>`}
+    ${isPaused && html`<div class="end left"><${Fix} command=${pause?.command} /></div>`}
     ${reasons.map(reason => html`<p class="soft">
       ${state === 'RUNNING' ? 'Held up' : 'Reason'}: ${shown(reason.replace(/\s+/g, ' '))}</p>`)}</div>`;
 }
@@ -102,7 +108,8 @@ function Decision({ cluster, wish, onBegun, plan }) {
         replica, and would be lost. The console does not give data up. If you must, run this on a machine:`}</p>
         ${terminal}<p>If too many disks are gone for good to reach the cluster's record, add --force.</p>`
       : html`<div class="end left">
-          ${(!blocked || wish) && html`<button class=${blocked ? '' : 'main'} onClick=${confirm}>${act}</button>`}
+          ${(!blocked || wish) && managesCluster()
+            && html`<button class=${blocked ? '' : 'main'} onClick=${confirm}>${act}</button>`}
           </div>
         <details><summary>The same in a terminal</summary>${terminal}</details>`}`;
 }
@@ -123,8 +130,8 @@ function Planned(props) {
 
 /** Carries out what is pending, and a wish if there is one. @param {Props} props */
 export function Move(props) {
-  const { cluster: { progress, record }, wish } = props;
+  const { cluster: { progress, record, status }, wish } = props;
   const matters = progress && (progress.state !== 'DONE' || !(wish || record?.pending.length));
-  return html`<div class="move">${matters && html`<${ProgressOf} progress=${progress} />`}
+  return html`<div class="move">${matters && html`<${ProgressOf} progress=${progress} status=${status} />`}
     ${(wish || progress?.state !== 'RUNNING') && html`<${Planned} ...${props} />`}</div>`;
 }

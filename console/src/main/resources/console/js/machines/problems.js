@@ -2,6 +2,7 @@
 // The warnings of `martlet status`, each with what helps.
 import { Fix } from '../fix.js';
 import { html, Icon } from '../html.js';
+import { managesCluster } from '../page/rights.js';
 import { link } from '../place.js';
 import { Terminal } from '../terminal.js';
 import { shown } from '../words.js';
@@ -23,11 +24,16 @@ export function isAbout({ about }, machine, disk) {
   return words.some(word => [machine.address, machine.server?.address, hostOf(machine.address)].includes(word));
 }
 
+/** @param {Warning} warning */
+export const isUnmounted = ({ kind }) => ['DISK_NOT_MOUNTED', 'DISK_EMPTY', 'DISK_MISSING'].includes(kind);
+
 /** @type {(warning: Warning, machine?: Machine, disk?: Disk) => [string, string] | undefined} */
 function wayOn(warning, machine, disk) {
   if (warning.command === 'martlet cluster apply') return ['Show the change', linkTo({}, 'apply')];
-  if (disk && failureOf(disk)) return ['Replace this disk', linkTo({ machine, disk }, 'replace')];
-  if (disk?.objects && (disk.objects.state !== 'online' || (disk.objects.disk?.fill ?? 0) >= 0.9)) {
+  if (disk && failureOf(disk) && managesCluster()) {
+    return [isUnmounted(warning) ? 'Mount or replace it' : 'Replace this disk', linkTo({ machine, disk }, 'replace')];
+  }
+  if (managesCluster() && disk?.objects && (disk.objects.state !== 'online' || (disk.objects.disk?.fill ?? 0) >= 0.9)) {
     return ['Try other weights', link({ page: 'cluster', container: 'rings' })];
   }
   if (warning.command) return undefined;
@@ -44,10 +50,11 @@ function Problem({ warning, machines, status }) {
   const away = whatIsAway(status);
   return html`<li><span class=${'level ' + style}><${Icon} name=${icon} />${capital(style)}</span>
     <div>${hasFailed ? html`<h2>${shown(`Disk ${disk.name} of ${machine.name} is out of service`)}</h2>
-        <p>${shown(problem)}.</p>
+        <p>${capital(problem)}.</p>
         <p>${!away ? 'Its data has one replica less until you replace it, bring it back or remove it.'
-          : `${away} Keep this disk, and try to bring it back.`}</p>`
-      : html`<h2>${shown(`${about}: ${problem}`)}</h2>${advice !== command && html`<p>${advice}</p>`}
+          : `${away} Keep this disk, and try to bring it back.`}</p>
+        ${isUnmounted(warning) && html`<p><b>Mount it first, if it is only unmounted:</b> it keeps its data.</p>`}`
+      : html`<h2>${shown(`${about}: ${problem}`)}</h2>${advice !== command && html`<p>${capital(advice)}</p>`}
         ${line && html`<${Terminal} lines=${[line]} />`}`}</div>
     ${href && href !== location.hash && html`<a class="button" href=${href}>${name}</a>`}
     <${Fix} command=${command} /></li>`;

@@ -7,6 +7,7 @@ import { sizeText } from '../words.js';
 import { bayOf, nameOf } from './model.js';
 import { Awaited, command, Facts, linkTo, Say, Steps } from './parts.js';
 import { duration } from './plan.js';
+import { isAbout, isUnmounted } from './problems.js';
 import { shareOf, useRings } from './ring-plans.js';
 import { whatIsAway } from './status.js';
 
@@ -36,8 +37,14 @@ function Cost({ cluster: { status }, machine, disk }) {
 function Exchange(subject) {
   const { cluster, machine, disk } = subject, place = bayOf(subject)?.directory || 'DIRECTORY', path = quoted(place);
   const replace = command(cluster, 'disk', 'replace', disk.name), close = command(cluster, 'disk', 'close', disk.name);
+  const isAway = cluster.installation !== 'TRIAL'
+    && cluster.status.warnings.some(one => isUnmounted(one) && isAbout(one, machine, disk));
   return html`${whatIsAway(cluster.status) && html`<p class="wrong">
       ${whatIsAway(cluster.status)} Keep the old disk: they may be lost without it.</p>`}
+    ${isAway && html`<p><b>If the disk is only unmounted, mount it.</b> It keeps its data, and gets what it has missed.
+        ${' '}As root on ${machine.name}:</p>
+      <${Terminal} lines=${[`mount ${path}`, command(cluster, 'disk', 'add', place)]} />
+      <p>If it is broken or gone, replace it:</p>`}
     ${cluster.installation === 'TRIAL' ? html`<p>The disks of martlet up are directories. Where it runs:</p>
         <${Terminal} lines=${[close, `[ ! -e ${path} ] || mv ${path} "$(mktemp -d)"`, `mkdir ${path}`, replace]} />`
       : html`<p>As root on ${machine.name}, let go of the old disk:</p>

@@ -6,6 +6,7 @@ import { Change, note, question } from '../dialogs.js';
 import { Fix } from '../fix.js';
 import { html } from '../html.js';
 import { Loaded, messageOf, useAction, useLoaded } from '../page/loaded.js';
+import { managesCluster } from '../page/rights.js';
 import { WideTable } from '../page/table.js';
 import { go } from '../place.js';
 import { Terminal } from '../terminal.js';
@@ -72,7 +73,8 @@ function Plan({ plans, status, done }) {
     ${obstacle ? html`<p class="soft">${`The console cannot do it here: ${shown(obstacle)}. Run this where the builder
         files are. It may move a little more or less, because a ring lacks some settings of its builder.`}</p>
         <${Terminal} lines=${plans.flatMap(plan => plan.commands)} />`
-      : due.length > 0 && html`<div class="end left"><button class="main" onClick=${change}>Move the data</button>
+      : due.length > 0 && managesCluster() && html`<div class="end left">
+        <button class="main" onClick=${change}>Move the data</button>
         </div>`}</div>`;
 }
 

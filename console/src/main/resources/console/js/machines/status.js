@@ -12,7 +12,7 @@ import { useLoaded } from '../page/loaded.js';
  *   disk: {size_bytes: number, free_bytes: number, fill: number} | null}} Device
  * @typedef {{address: string, services: string[], reachable: boolean, fault: string | null, version: string | null,
  *   uptime_seconds: number | null}} Server
- * @typedef {{level: 'CRITICAL' | 'WARNING' | 'NOTE', about: string, problem: string, advice: string,
+ * @typedef {{kind: string, level: 'CRITICAL' | 'WARNING' | 'NOTE', about: string, problem: string, advice: string,
  *   command: string | null, local_command: string | null}} Warning
  * @typedef {{of: string, count: number, fragments: number, replicas: number, bodies: string, records: string}} Failure
  * @typedef {{policy: number, name: string, scheme: string | null, needed: number, total: number, fewest: number,

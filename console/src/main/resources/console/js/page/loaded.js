@@ -1,6 +1,7 @@
 // @ts-check
 // What a page shows while it waits for the server, and when the server refuses.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { Refusal } from '../api.js';
 import { html } from '../html.js';
 
 /**
@@ -8,6 +9,7 @@ import { html } from '../html.js';
  * @typedef {object} State
  * @property {T | undefined} value stays while it is loaded again
  * @property {string} fault why the last attempt failed, or empty
+ * @property {boolean} [isForbidden] whether it failed for lack of a right
  * @property {() => Promise<void>} reload
  */
 
@@ -22,7 +24,7 @@ export const messageOf = fault => (fault instanceof Error ? fault.message : Stri
  * @returns {State<T>}
  */
 export function useLoaded(load, deps = []) {
-  const nothing = { value: /** @type {T | undefined} */ (undefined), fault: '' };
+  const nothing = { value: /** @type {T | undefined} */ (undefined), fault: '', isForbidden: false };
   const [state, set] = useState(nothing);
   const latest = useRef({ load, attempt: 0 }).current;
   latest.load = load;
@@ -30,9 +32,10 @@ export function useLoaded(load, deps = []) {
     const attempt = ++latest.attempt;
     try {
       const value = await latest.load();
-      if (attempt === latest.attempt) set({ value, fault: '' });
+      if (attempt === latest.attempt) set({ ...nothing, value });
     } catch (fault) {
-      if (attempt === latest.attempt) set(last => ({ value: last.value, fault: messageOf(fault) }));
+      const isForbidden = fault instanceof Refusal && fault.status === 403;
+      if (attempt === latest.attempt) set(last => ({ value: last.value, fault: messageOf(fault), isForbidden }));
     }
   };
   useLayoutEffect(() => {

@@ -1,14 +1,15 @@
 // @ts-check
 // The page that shows a bucket as it was at a time, and restores it.
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { pathOf, save } from '../api.js';
+import { ask, pathOf, save } from '../api.js';
 import { note } from '../dialogs.js';
 import { useFocus } from '../focus.js';
 import { html, Icon } from '../html.js';
 import { usePolled } from '../machines/status.js';
 import { Field } from '../page/controls.js';
-import { Loaded, messageOf } from '../page/loaded.js';
+import { Loaded, messageOf, useLoaded } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
+import { ANYTHING, BucketRights, rightsIn, useMay } from '../page/rights.js';
 import { Table } from '../page/table.js';
 import { go, link } from '../place.js';
 import { exactly, lastPart, shown, sizeText } from '../words.js';
@@ -72,7 +73,7 @@ function Contents({ place }) {
 function TimeForm({ place, restore }) {
   const present = local(new Date(place.time)), [typed, type] = useState(present);
   useLayoutEffect(() => type(present), [present]);
-  const isShown = Date.parse(typed) === Date.parse(present);
+  const isShown = Date.parse(typed) === Date.parse(present), may = useMay();
   /** @param {Event} event */
   const show = event => {
     event.preventDefault();
@@ -82,8 +83,8 @@ function TimeForm({ place, restore }) {
     <${Field} label=${`Time (${Intl.DateTimeFormat().resolvedOptions().timeZone})`} type="datetime-local" step="1"
       max="9999-01-01T00:00" required value=${typed} set=${type} />
     <button>Show</button>
-    <button type="button" class="main" disabled=${!isShown} onClick=${restore}>
-      Restore this ${place.folder ? 'folder' : 'bucket'}</button></form>`;
+    ${may('write') && html`<button type="button" class="main" disabled=${!isShown} onClick=${restore}>
+      Restore this ${place.folder ? 'folder' : 'bucket'}</button>`}</form>`;
 }
 
 /** @param {{place: Place}} props */
@@ -94,6 +95,7 @@ export function Past({ place: asked }) {
   /** @type {import('../page/loaded.js').State<Overview>} */
   const state = usePolled(() => get(target, 'restores', { prefix }), 2);
   const overview = state.value, back = useRef(null);
+  const details = useLoaded(() => ask('HEAD', pathOf(account, container) + '?details', { expect: [403, 404] })).value;
   useFocus(() => back.current);
   const restore = () => askWithPlan({
     title: `Restore ${shown(`${container}/${prefix}`)} to ${exactly(to)}`,
@@ -106,11 +108,12 @@ export function Past({ place: asked }) {
   return html`<main class="sheet settings past"><div class="headline"><h1>History of ${shown(container)}</h1>
       <a class="button" ref=${back} href=${link({ account, container, folder: prefix })}>
         <${Icon} name="back" />Files</a></div>
+    <${BucketRights.Provider} value=${details ? rightsIn(details.headers) : ANYTHING}>
     <${TimeForm} place=${place} restore=${restore} />
     ${known && Date.parse(to) < Date.parse(known) && html`<p class="soft">
       Martlet no longer knows the versions that were removed before ${exactly(known)}, so they are missing here.</p>`}
     <${PausedRules} target=${target} state=${state} />
     <${Loaded} state=${state} what="restores">${() => html`
       <${Restores} target=${target} overview=${overview} reload=${state.reload} />
-      <${Contents} key=${`${to} ${lastEnd} ${prefix}`} place=${place} />`}<//></main>`;
+      <${Contents} key=${`${to} ${lastEnd} ${prefix}`} place=${place} />`}<//><//></main>`;
 }

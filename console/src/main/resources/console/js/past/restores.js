@@ -5,6 +5,7 @@ import { html } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Loaded } from '../page/loaded.js';
 import { usePages } from '../page/paging.js';
+import { useMay } from '../page/rights.js';
 import { Table } from '../page/table.js';
 import { exactly, shown } from '../words.js';
 import { get, post, tallyText } from './calls.js';
@@ -24,7 +25,7 @@ function Report({ target, number, close }) {
 
 /** @param {Context & {restore: Restore}} props */
 function Actions({ target, overview, reload, restore: { number, ended } }) {
-  const path = `restores/${number}`;
+  const path = `restores/${number}`, may = useMay();
   const undo = () => askWithPlan({
     title: `Undo restore ${number}`,
     act: 'Undo',
@@ -43,7 +44,8 @@ function Actions({ target, overview, reload, restore: { number, ended } }) {
   const words = ended ? 'Undo' : 'Stop';
   return html`<div class="acts">
     <button type="button" aria-label=${`Report of restore ${number}`} onClick=${report}>Report</button>
-    <button type="button" aria-label=${`${words} restore ${number}`} onClick=${ended ? undo : stop}>${words}</button>
+    ${may('write') && html`<button type="button" aria-label=${`${words} restore ${number}`}
+      onClick=${ended ? undo : stop}>${words}</button>`}
   </div>`;
 }
 

@@ -1,5 +1,6 @@
 // @ts-check
-// Users, groups and policies, as the JSON API has them. A group is only a name that users, rules or policies mention.
+// Users, groups and policies, as the JSON API has them. A group counts in its account, unless it is a cluster
+// group: the console gives only those that are roles.
 import { list, pathOf } from '../api.js';
 import { json } from '../page/json.js';
 import { link } from '../place.js';
@@ -120,8 +121,8 @@ export const providersWith = ({ me, account }, test) =>
 export const isPlain = ({ me: { account_prefix: prefix }, account }, name) =>
   name !== account && !/^\.|[:,]/.test(name) && !(prefix && name.startsWith(prefix));
 
-/** The groups that a user can be put into. @param {Directory} all */
-export function namedGroups(all) {
+/** The groups that users, rules and policies name. @param {Directory} all */
+function namedGroups(all) {
   const { me, account, users, policies } = all;
   const rules = me.providers.flatMap(provider => provider.rules).filter(rule => rule.account === account);
   // An owner can attach a policy to any name, also to the one that owns another account.
@@ -152,11 +153,22 @@ export const attachedTo = (all, kind, name) =>
 /** @param {Directory} all @param {string} text */
 export function newGroup(all, text) {
   const name = text.trim();
-  if (!name || !isPlain(all, name)) {
-    throw new Error(`“${shown(name)}” cannot name a group: take no account’s name, colon, comma or leading dot.`);
+  if (!isJoinable(all, name)) {
+    throw new Error(`“${shown(name)}” cannot name a group. Use up to 128 letters from A to Z, digits and _+=.@-, `
+      + 'without spaces or a dot at the beginning, and not the name of an account.');
   }
   return name;
 }
+
+/** Whether the server takes members for it. @param {Directory} all @param {string} name */
+export const isJoinable = (all, name) => isPlain(all, name) && /^[\w+=@-][\w+=.@-]{0,127}$/.test(name);
+
+/**
+ * Puts a user into a group that counts only in this account, or takes the user out of any group of that name.
+ * @type {(account: string, group: string, login: string, isMember: boolean) => Promise<unknown>}
+ */
+export const setMember = (account, group, login, isMember) =>
+  json(isMember ? 'PUT' : 'DELETE', groupPath(account, group, 'members', login));
 
 /**
  * Skips what is so already, so that a failed attempt can be repeated.

@@ -1,11 +1,12 @@
 // @ts-check
 // The identity policies of an account: their list, their documents, and who has them.
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { note } from '../dialogs.js';
 import { html, Icon } from '../html.js';
 import { confirmed } from '../page/confirm.js';
 import { Field } from '../page/controls.js';
 import { json } from '../page/json.js';
+import { useLeavingQuestion } from '../page/leaving.js';
 import { Loaded, useAction, useLoaded } from '../page/loaded.js';
 import { Table } from '../page/table.js';
 import { PolicyEditor } from '../policy/editor.js';
@@ -37,7 +38,9 @@ const holders = (all, policy) => [...policy.groups.map(group => toGroup(group, a
 /** @param {{all: Directory, name?: string, stored?: string, containers?: string[]}} props no name for a new policy */
 function Form({ all, name, stored = '', containers = [] }) {
   const [typed, type] = useState(''), [text, setText] = useState(stored), [chosen, choose] = useState('');
-  const known = useRef(stored), { run, busy, fault } = useAction();
+  const [savedText, setSaved] = useState(stored);
+  const [known, setKnown] = useState(stored), { run, busy, fault } = useAction();
+  useLeavingQuestion();
   const container = chosen || containers[0] || 'my-bucket', templates = templatesFor(container);
   /** A template that is still as it was follows the choice. @param {string} other */
   const move = other => {
@@ -50,17 +53,19 @@ function Form({ all, name, stored = '', containers = [] }) {
       throw new Error(`There is a policy ${policy} already. Choose another name.`);
     }
     const path = policyPath(all.account, policy);
-    if (name && readable((await json('GET', path)).policy) !== known.current && !await confirmed({
+    if (name && readable((await json('GET', path)).policy) !== known && !await confirmed({
       title: 'Somebody else has changed this policy',
       text: 'That was after you opened it. Your text would replace theirs.',
       act: 'Replace it',
     })) return;
     const answer = await json('PUT', path, text);
-    known.current = readable(answer.policy);
+    setKnown(readable(answer.policy));
+    setSaved(text);
     saved(answer);
     if (!name) location.hash = linkTo('policies', policy, all.account);
   };
-  return html`<form class="stack" onSubmit=${(/** @type {Event} */ event) => { event.preventDefault(); run(save); }}>
+  return html`<form class="stack" data-unsaved=${text === savedText ? undefined : 'Policy document'}
+    onSubmit=${(/** @type {Event} */ event) => { event.preventDefault(); run(save); }}>
     ${!name && html`<div class="controls">
       <${Field} label="Name" value=${typed} set=${type} required pattern=".*[^ ].*" />
       ${containers.length > 0 && html`<${Select} label="Bucket for the template" value=${container} set=${move}

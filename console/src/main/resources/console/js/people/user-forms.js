@@ -6,36 +6,41 @@ import { Change, CopyField, Dialog } from '../dialogs.js';
 import { html } from '../html.js';
 import { Field } from '../page/controls.js';
 import { json } from '../page/json.js';
-import { useLoaded } from '../page/loaded.js';
+import { messageOf, useLoaded } from '../page/loaded.js';
+import { managesCluster } from '../page/rights.js';
 import { shown } from '../words.js';
 import {
-  accountOf, accountsOf, attachedTo, namedGroups, newGroup, OPERATOR, OWNER, policiesOf, READER, regroup, userPath,
+  accountsOf, attachedTo, directoryOf, groupsOf, isJoinable, memberOf, newGroup, OPERATOR, OWNER, READER, regroup,
+  setMember, userPath, withoutRoles,
 } from './directory.js';
-import { Picker, Tick, Warnings } from './parts.js';
+import { Picker, Tick, usePicked, Warnings } from './parts.js';
 
 /** @import {Directory, Me, User} from './directory.js' */
 
+/** How the server's refusals name the option that the tick stands for. */
+const FLAG = /--keep-access-keys \(keep_access_keys in the API\)|keep_access_keys/;
 const IN_ACCOUNT = [['', 'Member', 'May do what policies and ACLs allow.'],
   [OWNER, 'Owner', 'Has all its buckets and policies.']];
 const IN_CLUSTER = [['', 'None'], [READER, 'Read-only operator', 'Reads all accounts and the audit log.'],
   [OPERATOR, 'Operator', 'Manages all accounts, users and disks.']];
 
-/** The server refuses new rights for a user with access keys, until the operator agrees. Only then is that asked. */
+/**
+ * The server refuses new rights for a user whose keys or password others may hold, until the operator agrees. Only then
+ * is that asked.
+ */
 export function useKeptKeys() {
   const [isAsked, ask] = useState(false), [keeps, set] = useState(false);
   return {
-    field: isAsked && html`<${Tick} title="Give the existing access keys these rights, too" checked=${keeps}
-      about="Whoever holds one of them gets the rights." onChange=${() => set(!keeps)} />`,
-    /** @param {string} of the user @param {(keeps: boolean) => Promise<any>} change */
-    async send(of, change) {
+    field: isAsked && html`<${Tick} title="Give the existing access keys and password these rights, too"
+      checked=${keeps} about="Whoever holds one of them gets the rights." onChange=${() => set(!keeps)} />`,
+    /** @param {(keeps: boolean) => Promise<any>} change */
+    async send(change) {
       try {
         return await change(keeps);
       } catch (fault) {
-        if (keeps || !(fault instanceof Refusal) || fault.status !== 409) throw fault;
-        if (!(await json('GET', 'keys?' + new URLSearchParams({ of }))).keys.length) throw fault;
+        if (!(fault instanceof Refusal) || !FLAG.test(fault.message) || !managesCluster()) throw fault;
         ask(true);
-        throw new Error(`There are access keys for ${shown(of)}. Tick the box above, or revoke them first.`,
-          { cause: fault });
+        throw new Error(fault.message.replace(FLAG, 'the box above'), { cause: fault });
       }
     },
   };
@@ -50,19 +55,37 @@ function Roles({ legend, roles, groups, set }) {
       onChange=${() => set(role ? [...others, role] : others)} />`)}</fieldset>`;
 }
 
-/** @param {Directory} all @param {string[]} first */
-function useGroups(all, first) {
-  const [groups, set] = useState(first), [typed, type] = useState('');
-  const options = namedGroups({ ...all, users: [...all.users, { user: '', groups }] }).map(name => {
+/**
+ * The roles of a user, and the groups of the account.
+ * @param {Directory} all
+ * @param {User} user
+ */
+function useGroups(all, user) {
+  const first = withoutRoles(memberOf(all, user)), { chosen, touched, set } = usePicked(first);
+  const [roles, setRoles] = useState(user.groups), [typed, type] = useState('');
+  const options = groupsOf(all).filter(name => isJoinable(all, name) || first.includes(name)).map(name => {
     const policies = attachedTo(all, 'groups', name).join(', ');
     return { name, about: policies && 'Policies: ' + policies };
   });
-  const inAccount = html`<${Roles} legend="Role in the account" roles=${IN_ACCOUNT} groups=${groups} set=${set} />`;
+  const inAccount =
+    html`<${Roles} legend="Role in the account" roles=${IN_ACCOUNT} groups=${roles} set=${setRoles} />`;
+  const added = () => (typed.trim() ? [newGroup(all, typed)] : []);
   return {
-    chosen: () => (typed ? [...new Set([...groups, newGroup(all, typed)])] : groups),
-    fields: all.me.role !== 'operator' ? inAccount : html`<div class="abreast">${inAccount}
-        <${Roles} legend="Role in the cluster" roles=${IN_CLUSTER} groups=${groups} set=${set} /></div>
-      <${Picker} legend="Groups" options=${options} chosen=${groups} set=${set} />
+    roles,
+    check: added,
+    /** @param {string} login */
+    async send(login) {
+      const wanted = [...chosen, ...added()];
+      for (const group of new Set([...touched, ...added()])) {
+        const isMember = wanted.includes(group);
+        // The account does not manage a cluster group whose name none of its own could have.
+        await (isJoinable(all, group) ? setMember(all.account, group, login, isMember)
+          : regroup(login, isMember ? [] : [group], isMember ? [group] : [], false));
+      }
+    },
+    fields: html`${all.me.role !== 'operator' ? inAccount : html`<div class="abreast">${inAccount}
+        <${Roles} legend="Role in the cluster" roles=${IN_CLUSTER} groups=${roles} set=${setRoles} /></div>`}
+      <${Picker} legend="Groups" options=${options} chosen=${chosen} set=${set} />
       <${Field} label="New group (optional)" value=${typed} set=${type} />`,
   };
 }
@@ -74,14 +97,19 @@ export function NewUser({ close, me, users }) {
   const account = typed.trim().slice(typed.trim().startsWith(me.account_prefix) ? me.account_prefix.length : 0);
   const user = `${account}:${name.trim()}`;
   const accounts = accountsOf(me, users), isKnown = accounts.includes(account);
-  const policies = useLoaded(async () => (isKnown ? policiesOf(account) : []), [account]).value ?? [];
-  const groups = useGroups({ me, account, policies, users: users.filter(one => accountOf(one.user) === account) }, []);
+  const directory = useLoaded(async () => (isKnown ? directoryOf(me, account) : undefined), [account]).value;
+  const groups = useGroups(directory ?? { me, account, users: [], policies: [] }, { user, groups: [] });
   const keys = useKeptKeys();
-  const send = () => {
+  const send = async () => {
     if ((account + name).includes(':')) throw new Error('Write the account and the name without a colon.');
     if (users.some(one => one.user === user)) throw new Error(`There is a user ${shown(user)} already.`);
-    const wanted = { user, groups: groups.chosen(), disabled };
-    return keys.send(user, keeps => json('POST', 'users', { ...wanted, keep_access_keys: keeps }));
+    groups.check();
+    const wanted = { user, groups: groups.roles, disabled };
+    const made = await keys.send(keeps => json('POST', 'users', { ...wanted, keep_access_keys: keeps }));
+    // The password must be shown, whatever becomes of the groups.
+    const failures =
+      await groups.send(user).then(() => [], fault => [`The user is not in all the groups: ${messageOf(fault)}`]);
+    return { ...made, warnings: [...made.warnings ?? [], ...failures] };
   };
   return html`<${Change} title="New user" act="Create" close=${close} send=${send}>
     <div class="abreast"><${Field} label="Name" value=${name} set=${setName} required />
@@ -97,8 +125,12 @@ export function NewUser({ close, me, users }) {
 
 /** @param {{close: Function, all: Directory, user: User}} props */
 export function RoleAndGroups({ close, all, user }) {
-  const groups = useGroups(all, user.groups), keys = useKeptKeys();
-  const send = () => keys.send(user.user, keeps => regroup(user.user, user.groups, groups.chosen(), keeps));
+  const groups = useGroups(all, user), keys = useKeptKeys();
+  const send = async () => {
+    // The role comes last, because an owner who gives it up can change nothing afterwards.
+    await groups.send(user.user);
+    return keys.send(keeps => regroup(user.user, user.groups, groups.roles, keeps));
+  };
   return html`<${Change} title=${`Role and groups of ${shown(user.user)}`} act="Save" close=${close} send=${send}>
     ${user.user === all.me.user && html`<p><b>This is you.</b> Only somebody else can give a role back.</p>`}
     ${groups.fields}${keys.field}<//>`;
@@ -118,7 +150,7 @@ export function NewKey({ close, login }) {
 
 /** @param {{close: () => void, made: {user: string, key: string, warnings?: string[]}}} props */
 export const MadeKey = ({ close, made }) => html`
-  <${Dialog} title=${`The password of ${shown(made.user)}`} close=${close} onSubmit=${close}>
+  <${Dialog} title=${`The password of ${shown(made.user)}`} onSubmit=${close}>
     <p><b>Nobody can see this password again.</b> Copy it now, and give it to the user.</p>
     <${CopyField} text=${made.key} name="Password" />
     <p>It is for this console and for Swift clients. S3 clients such as aws need an access key: the user can make one
