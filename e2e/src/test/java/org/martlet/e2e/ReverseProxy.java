@@ -16,9 +16,7 @@ import org.martlet.common.tls.NewCertificate;
 /// An nginx or HAProxy of Debian's package, with the configuration from the manual's page.
 ///
 /// Only addresses and paths are replaced. The first server is the given one; the second is down.
-final class ReverseProxy implements AutoCloseable {
-  private static final Path PAGE = MartletProcess.home().resolve("docs/run/tls.md");
-
+public final class ReverseProxy implements AutoCloseable {
   /// Stands for Debian's `nginx.conf`, which also turns `gzip` on.
   private static final String NGINX_CONF =
       """
@@ -46,10 +44,29 @@ final class ReverseProxy implements AutoCloseable {
     this.port = port;
   }
 
+  /// For the APIs.
+  ///
   /// @param program `nginx` or `haproxy`
   /// @param server `host:port` of Martlet
   static ReverseProxy start(String program, String server, NewCertificate identity, Path directory)
       throws IOException {
+    String config = block("docs/run/tls.md", program).replace("10.0.0.11:8080", server);
+    return run(program, config, identity, directory);
+  }
+
+  /// An nginx for the console.
+  ///
+  /// @param server `host:port` of the console
+  public static ReverseProxy forConsole(String server, NewCertificate identity, Path directory)
+      throws IOException {
+    String config =
+        "server { listen 443 ssl; ssl_certificate /etc/s.pem; ssl_certificate_key /etc/s.key; %s }"
+            .formatted(block("docs/use/console.md", "nginx").replace("10.0.0.11:8090", server));
+    return run("nginx", config, identity, directory);
+  }
+
+  private static ReverseProxy run(
+      String program, String given, NewCertificate identity, Path directory) throws IOException {
     Path binary = Path.of("/usr/sbin", program);
     assumeTrue(
         Files.isExecutable(binary),
@@ -59,10 +76,9 @@ final class ReverseProxy implements AutoCloseable {
             directory.resolve("server.pem"), identity.certificatePem() + identity.keyPem());
     List<Integer> ports = FreePorts.find(2);
     String config =
-        block(program)
+        given
             .replaceAll("/etc/\\S+\\.(pem|key)", pem.toString())
             .replaceAll(" :?443 ", " 127.0.0.1:" + ports.getFirst() + " ")
-            .replace("10.0.0.11:8080", server)
             .replace("10.0.0.12:8080", "127.0.0.1:" + ports.getLast());
     assertThat(config)
         .as("only this machine")
@@ -86,10 +102,11 @@ final class ReverseProxy implements AutoCloseable {
     return proxy;
   }
 
-  private static String block(String language) throws IOException {
+  private static String block(String page, String language) throws IOException {
     Matcher block =
-        Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(Files.readString(PAGE));
-    assertThat(block.find()).as("a block for %s in %s", language, PAGE).isTrue();
+        Pattern.compile("(?s)```" + language + "\n(.*?)```")
+            .matcher(Files.readString(MartletProcess.home().resolve(page)));
+    assertThat(block.find()).as("a block for %s in %s", language, page).isTrue();
     return block.group(1);
   }
 
@@ -101,7 +118,7 @@ final class ReverseProxy implements AutoCloseable {
     }
   }
 
-  String url() {
+  public String url() {
     return "https://127.0.0.1:" + port;
   }
 

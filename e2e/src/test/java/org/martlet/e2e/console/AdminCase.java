@@ -6,9 +6,14 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -23,6 +28,8 @@ import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.Tenant;
 import org.martlet.e2e.machine.Machine;
 import org.openqa.selenium.Keys;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A browser at the console of the [SharedCluster]. All subclasses share the browser. Each has an
 /// account, in which each test uses names of its own.
@@ -31,6 +38,10 @@ import org.openqa.selenium.Keys;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(SharedCluster.class)
 abstract class AdminCase {
+  static final String KEY = "a long key";
+
+  @AutoClose private final HttpClient http = HttpClient.newHttpClient();
+
   Tenant tenant;
 
   /// Of the tenant's owner.
@@ -41,6 +52,9 @@ abstract class AdminCase {
 
   /// Of the console. A test with servers of its own changes it.
   String url;
+
+  /// Of the APIs. A test with servers of its own changes it.
+  String proxyUrl;
 
   private Machine machine;
 
@@ -55,6 +69,7 @@ abstract class AdminCase {
         browser = running.browser;
         keyboard = new Keyboard(browser, "body");
         url = machine.console();
+        proxyUrl = tenant.url();
         browser.forget();
         browser.size(1440, 900);
       };
@@ -110,6 +125,48 @@ abstract class AdminCase {
     assertThat(browser.complaints())
         .filteredOn(line -> !line.matches(".*/(api|s3|v1)/.* with a status of (4\\d\\d|501).*"))
         .isEmpty();
+  }
+
+  /// Makes a user with the password [#KEY].
+  final SwiftClient user(String login, String... groups) throws Exception {
+    api(
+        "POST",
+        "users",
+        "{'user': '%s', 'key': '%s', 'groups': %s}"
+            .formatted(login, KEY, JsonMapper.shared().writeValueAsString(groups)));
+    return SwiftClient.login(proxyUrl, login, KEY);
+  }
+
+  /// Calls the admin API as an operator.
+  ///
+  /// @param json with single quotes
+  final JsonNode api(String method, String path, String json) throws Exception {
+    String token =
+        send(
+                "GET",
+                proxyUrl + "/auth/v1.0",
+                "",
+                "X-Auth-User",
+                "admin:admin",
+                "X-Auth-Key",
+                "admin")
+            .headers()
+            .firstValue("X-Auth-Token")
+            .orElseThrow();
+    HttpResponse<String> response =
+        send(method, proxyUrl + "/api/v1/" + path, json.replace('\'', '"'), "X-Auth-Token", token);
+    assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+    return JsonMapper.shared().readTree(response.body());
+  }
+
+  final HttpResponse<String> send(String method, String address, String body, String... headers)
+      throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(URI.create(address))
+            .headers(headers)
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
   }
 
   private record Running(Path directory, Browser browser) implements AutoCloseable {

@@ -18,9 +18,11 @@ import org.martlet.common.runtime.Waiting;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 
 /// Debian's Chromium without a screen. What it is to find may still be on its way: every look waits
@@ -54,6 +56,7 @@ final class Browser implements AutoCloseable {
         "--lang=en-GB",
         "--window-size=1440,900",
         "--user-data-dir=" + profile);
+    options.setAcceptInsecureCerts(true);
     options.setCapability("goog:loggingPrefs", Map.of("browser", "ALL"));
     // With its path given, nothing is looked for elsewhere.
     ChromeDriverService service =
@@ -72,6 +75,54 @@ final class Browser implements AutoCloseable {
     go("about:blank");
     driver.executeCdpCommand("Network.clearBrowserCookies", Map.of());
     complaints();
+  }
+
+  /// Opens another tab, and goes on there.
+  ///
+  /// @return the tab that it has left
+  String newTab() {
+    String left = driver.getWindowHandle();
+    driver.switchTo().newWindow(WindowType.TAB);
+    return left;
+  }
+
+  /// Closes this tab, and goes on in another one.
+  void returnTo(String tab) {
+    driver.close();
+    driver.switchTo().window(tab);
+  }
+
+  void saveDownloadsIn(Path directory) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
+  }
+
+  /// Answers the page's requests whose URLs match with 502, until the page is left or
+  /// [#endFailures] is called.
+  void failRequests(String pattern) {
+    run(
+        """
+        const real = window.fetch, failing = new RegExp(arguments[0]);
+        window.endFailures = () => { window.fetch = real; };
+        window.fetch = (url, options) =>
+          failing.test(url) ? Promise.resolve(new Response('', { status: 502 })) : real(url, options);
+        """,
+        pattern);
+  }
+
+  void endFailures() {
+    run("window.endFailures()");
+  }
+
+  /// Clicks the corner of the page, which lies beside any dialog.
+  void clickBeside() {
+    new Actions(driver).moveToLocation(3, 3).click().perform();
+  }
+
+  /// The text of the page as it is now.
+  String text() {
+    return (String) run("return document.body.innerText");
   }
 
   void reload() {

@@ -431,7 +431,11 @@ class ConsoleIT extends TenantCase {
     browser.press("Sign out");
     enter(tenant.guest());
     browser.awaitText("Sign out");
-    tryChanges();
+    browser.go(url + "#/files/refused/?o=one.txt");
+    browser.awaitText("No metadata.");
+    assertThat(browser.text())
+        .as("for a user who can only read")
+        .doesNotContain("Upload", "Edit", "Delete", "Rename");
     assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("403"));
   }
 

@@ -198,7 +198,7 @@ class FileDetailsIT extends AdminCase {
     keyboard.press("Versions of draft");
     keyboard.press("Marked as deleted");
     keyboard.press("Delete this marker");
-    browser.awaitText("becomes current");
+    browser.awaitText("Another version may become current");
     browser.picture("file-marker");
     confirm("Delete for good");
     browser.awaitText("11 bytes, current");

@@ -38,6 +38,52 @@ class FrameIT extends AdminCase {
             });
   }
 
+  /// Leaves a picture of each page, wide and narrow, light and dark.
+  @Test
+  void noPageIsWiderThanTheScreen() throws IOException {
+    String name = "a-name-without-spaces-".repeat(4) + ".txt";
+    client.put("/toured", new byte[0], "X-Versions-Enabled", "true");
+    client.put("/toured/" + name, new byte[2000]);
+    client.put("/toured/folder/short.txt", new byte[1]);
+    String account = "/?a=AUTH_" + tenant.account();
+    asOperator("");
+    List<String> places =
+        List.of(
+            "files" + account,
+            "files/toured" + account,
+            "container/toured" + account,
+            "past/toured" + account,
+            "keys/",
+            "connect/",
+            "users/users/",
+            "users/groups/",
+            "users/policies/",
+            "users/accounts/",
+            "users/audit/",
+            "cluster/",
+            "cluster/machines/",
+            "cluster/rings/",
+            "cluster/jobs/",
+            "cluster/charts/",
+            "cluster/where/",
+            "cluster/log/");
+    for (String place : places) {
+      browser.go("about:blank");
+      browser.go(url + "#/" + place);
+      browser.await("document.querySelector('main h1') && !document.querySelector('.late')");
+      for (int width : List.of(1440, 360)) {
+        browser.size(width, 900);
+        for (String theme : List.of("light", "dark")) {
+          browser.run("document.documentElement.dataset.theme = arguments[0]", theme);
+          browser.picture("page-%02d-%d-%s".formatted(places.indexOf(place), width, theme));
+        }
+        assertThat((Long) browser.run("return document.documentElement.scrollWidth"))
+            .as(place)
+            .isLessThanOrEqualTo(width);
+      }
+    }
+  }
+
   private List<?> missedByTab() {
     long controls =
         (Long)

@@ -153,12 +153,15 @@ class KeyPagesIT extends AdminCase {
     look("keys-refused");
     keyboard.press("Upload only");
     keyboard.press("Create key");
+    browser.awaitText("Put your own name in place of BUCKET.");
+    String template = (String) browser.run("return document.querySelector('textarea').value");
+    keyboard.fill("Policy", template.replace("BUCKET", "inbox").replace("FOLDER", "scans"));
+    keyboard.press("Create key");
     String id = shown(ID);
     assertThat((String) awaitListed(id, "policy")).contains("s3:PutObject");
 
     signIn(tenant.guest(), Tenant.KEY, "#/keys/");
     browser.awaitText(id);
-    keyboard.press("This account");
-    browser.awaitText("not yours to manage");
+    assertThat(browser.text()).doesNotContain("This account");
   }
 }

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
@@ -91,9 +93,31 @@ class LostContentPagesIT {
     browser.awaitText("these objects have no sound replica");
     look("health-lost", all);
     all.assertThat(text())
-        .contains("Some objects cannot be read.", "/films/parts", "/films/static", "/films/coded")
+        .contains(
+            "Some objects cannot be read.",
+            "These shares leave out damage",
+            "/films/parts",
+            "/films/static",
+            "/films/coded")
         .doesNotContain("Every object", ".uploads");
     all.assertAll();
+    checkAgain(keyboard);
+  }
+
+  private void checkAgain(Keyboard keyboard) {
+    assertThat(server.run("fsck").exitCode()).isEqualTo(1);
+    long first = beginOfLastCheck();
+    keyboard.press("Jobs");
+    keyboard.press("Try again fsck");
+    browser.awaitText("fsck starts again");
+    assertThat(beginOfLastCheck()).isGreaterThan(first);
+  }
+
+  private long beginOfLastCheck() {
+    Matcher begun =
+        Pattern.compile("\"begun\" ?: ?(\\d+)").matcher(server.run("fsck --last --json").output());
+    assertThat(begun.find()).isTrue();
+    return Long.parseLong(begun.group(1));
   }
 
   private void find(String name, String picture, SoftAssertions all) {

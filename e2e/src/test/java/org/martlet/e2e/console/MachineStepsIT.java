@@ -13,15 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.SwiftClient;
 import org.martlet.e2e.machine.Machine;
-import org.openqa.selenium.Keys;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// An operator grows, repairs and shrinks a cluster, with the commands that the pages show.
 @Tag("browser")
-class MachineStepsIT extends AdminCase {
+class MachineStepsIT extends MachinesCase {
   private static final int OBJECTS = 20;
-  private static final String API = "import(new URL('js/api.js', location))";
 
   private Machine first;
   private Machine second;
@@ -112,19 +109,20 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("Add a machine");
     browser.awaitText("Join the new machine");
     look("machine-add");
-    join(second);
+    join(second, first);
     browser.awaitText("If one machine stops meanwhile");
     look("machine-plan");
     first.paste("martlet repair pause");
     confirm("Add machine " + second.name());
-    browser.awaitText("The data is moving");
+    browser.awaitText("The move waits, because repair is paused");
     browser.reload();
-    browser.awaitText("The data is moving");
+    browser.awaitText("The move waits, because repair is paused");
+    assertThat(browser.text()).doesNotContain("minute left");
     open(second);
     browser.awaitText("begun by " + Machine.USER);
     look("machines-moving");
-    first.paste("martlet repair resume");
-    browser.awaitNoText("The data is moving");
+    keyboard.press("Resume repair");
+    browser.awaitText("The last change is done");
     assertThat(disks()).containsExactly("d1", "d2", "d3", "d1");
   }
 
@@ -137,6 +135,10 @@ class MachineStepsIT extends AdminCase {
     look("disk-replace");
     Files.move(first.disk("d2"), first.disk("broken"));
     Files.createDirectory(first.disk("d2"));
+    browser.awaitText("If the disk is only unmounted, mount it.");
+    awaitResponse("status", "all.devices.find(one => one.device === 'd2').disk === null");
+    keyboard.press("Health");
+    keyboard.press("Mount or replace it");
     first.paste(Pasted.line(browser, "martlet disk replace"));
     browser.awaitText("The disk is online, and has all its data.");
   }
@@ -145,9 +147,16 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("add the new one first");
     keyboard.fill(
         "Directory of the new disk", Files.createDirectory(first.disk("spare")).toString());
-    browser.keys(Keys.TAB);
     first.paste(Pasted.line(browser, "martlet disk add " + first.disk("spare")));
+    first.paste("martlet repair pause");
     confirm("Drain and remove disk d2 of " + first.name(), "Add disk spare");
+    browser.go(second.console() + "#/cluster/machines/" + first.name() + "/d2?p=swap");
+    browser.reload();
+    browser.awaitText("The move waits");
+    assertThat(browser.text()).doesNotContain("Mount the new disk");
+    keyboard.press("All machines");
+    keyboard.press("Resume repair");
+    keyboard.press("Take it out");
     first.paste(Pasted.line(browser, "martlet disk remove"));
     browser.awaitText("The machine has let go of it.");
     assertThat(disks()).containsExactly("d1", "d3", "spare", "d1");
@@ -181,7 +190,7 @@ class MachineStepsIT extends AdminCase {
     keyboard.press("All machines");
     keyboard.press(second.name());
     keyboard.press("Replace this machine");
-    join(third);
+    join(third, first);
     confirm("Drain and remove machine " + second.name(), "Add machine " + third.name());
     Pasted.line(browser, "systemctl disable");
     browser.go(first.console() + "#/cluster/machines/");
@@ -212,51 +221,5 @@ class MachineStepsIT extends AdminCase {
         .contains("\n" + sent + " requests in all", "\n0 errors in all")
         .containsPattern("to the first byte\\s+Peak: \\d+ m?s")
         .containsPattern("with the upload\\s+Peak: \\d+ m?s");
-  }
-
-  private void join(Machine machine) throws IOException {
-    String invitation = first.paste(Pasted.line(browser, "martlet cluster invite"));
-    machine.setUp(invitation.substring(invitation.indexOf("cluster join")).strip()).awaitReady();
-  }
-
-  private void open(Machine machine) {
-    browser.go(machine.console() + "#/cluster/machines/");
-    keyboard.fill("User", Machine.USER);
-    keyboard.fill("Password", Machine.SECRET);
-    browser.keys(Keys.ENTER);
-  }
-
-  private void confirm(String... changes) {
-    confirmWith("Move the data", changes);
-  }
-
-  private void confirmWith(String button, String... changes) {
-    keyboard.press(button);
-    assertThat((String) browser.await("document.querySelector('dialog[open]')?.innerText"))
-        .contains(changes);
-    keyboard.press(button);
-    browser.await("!document.querySelector('dialog')");
-  }
-
-  /// Asks the API below `cluster/` until a condition holds for its response, `all`.
-  private JsonNode awaitResponse(String path, String condition) {
-    String asked =
-        ".then(api => api.ask('GET', '/api/v1/cluster/%s')).then(one => one.json()).then(all => %s && JSON.stringify(all))";
-    return JsonMapper.shared()
-        .readTree((String) browser.await(API + asked.formatted(path, condition)));
-  }
-
-  /// Waits until the last change is done.
-  private JsonNode machines() {
-    return awaitResponse("machines", "!all.record.pending.length && all.progress.state === 'DONE'")
-        .at("/record/machines");
-  }
-
-  private List<String> disks() {
-    return machines()
-        .valueStream()
-        .flatMap(machine -> machine.path("disks").valueStream())
-        .map(disk -> disk.path("name").asString())
-        .toList();
   }
 }

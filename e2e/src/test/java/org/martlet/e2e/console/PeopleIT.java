@@ -5,18 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +24,10 @@ import org.martlet.identity.keystone.FakeKeystone;
 import org.martlet.identity.keystone.TestKeystone;
 import org.martlet.identity.ldap.FakeDirectory;
 import org.openqa.selenium.Keys;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// The tab "Users", by the keyboard.
 @Tag("browser")
 class PeopleIT extends AdminCase {
-  private static final String KEY = "a long key";
   private static final String WITH_PROVIDERS =
       """
       [[tempauth.user]]
@@ -58,14 +49,6 @@ class PeopleIT extends AdminCase {
       [keystone]
       %s
       """;
-
-  @AutoClose private final HttpClient http = HttpClient.newHttpClient();
-  private String proxyUrl;
-
-  @BeforeEach
-  void useTheSharedProxy() {
-    proxyUrl = tenant.url();
-  }
 
   @Test
   void anOperatorMakesAUserPutsHerIntoAGroupAndRemovesHer() throws Exception {
@@ -94,8 +77,6 @@ class PeopleIT extends AdminCase {
     keyboard.fill("Name", "watchers");
     keyboard.press("readonly");
     keyboard.press("birds:ann");
-    keyboard.press("Create");
-    keyboard.press("Give the existing access keys");
     keyboard.press("Create");
     browser.awaitText("watchers\t1 local user\treadonly");
     assertThat(status("birds:ann", key, "/nests")).isEqualTo(204);
@@ -232,6 +213,7 @@ class PeopleIT extends AdminCase {
     keyboard.press("Save policy");
     confirm("Replace it");
     Waiting.await("the new document", () -> bob.get("/attic").statusCode() == 204);
+    browser.await("!document.querySelector('[data-unsaved]')");
 
     keyboard.press("bats:bob");
     keyboard.press("Choose policies");
@@ -441,42 +423,5 @@ class PeopleIT extends AdminCase {
 
   private int status(String user, String key, String path) throws IOException {
     return SwiftClient.login(proxyUrl, user, key).get(path).statusCode();
-  }
-
-  private SwiftClient user(String login, String group) throws Exception {
-    api(
-        "POST",
-        "users",
-        "{'user': '%s', 'key': '%s', 'groups': ['%s']}".formatted(login, KEY, group));
-    return SwiftClient.login(proxyUrl, login, KEY);
-  }
-
-  private JsonNode api(String method, String path, String json) throws Exception {
-    String token =
-        send(
-                "GET",
-                proxyUrl + "/auth/v1.0",
-                "",
-                "X-Auth-User",
-                "admin:admin",
-                "X-Auth-Key",
-                "admin")
-            .headers()
-            .firstValue("X-Auth-Token")
-            .orElseThrow();
-    HttpResponse<String> response =
-        send(method, proxyUrl + "/api/v1/" + path, json.replace('\'', '"'), "X-Auth-Token", token);
-    assertThat(response.statusCode()).as(response.body()).isLessThan(300);
-    return JsonMapper.shared().readTree(response.body());
-  }
-
-  private HttpResponse<String> send(String method, String address, String body, String... headers)
-      throws Exception {
-    return http.send(
-        HttpRequest.newBuilder(URI.create(address))
-            .headers(headers)
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
   }
 }

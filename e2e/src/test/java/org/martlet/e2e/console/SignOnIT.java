@@ -140,7 +140,7 @@ class SignOnIT {
 
     String token = (String) browser.await("import('./js/api.js').then(api => api.who().token)");
     HttpRequest revoke =
-        HttpRequest.newBuilder(URI.create(cluster.url() + "/api/v1/identity/revoke"))
+        HttpRequest.newBuilder(URI.create(url + "api/v1/identity/revoke"))
             .header("X-Auth-Token", token)
             .POST(HttpRequest.BodyPublishers.ofString("{\"subject\":\"test:id-ann@corp\"}"))
             .build();
