@@ -42,17 +42,17 @@ function fragmentInWords({ home, index, fault, damage }) {
 }
 
 function Fragments({ fragments, fragment_bytes }) {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Fragments"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th class="wide">Zone</th><th>Role</th><th>Fragment</th><th class="num">Size</th></tr></thead>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Fragments"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th>Zone</th><th>Role</th><th>Fragment</th><th class="num">Size</th></tr></thead>
     <tbody>${fragments.map(one => { const [state, wrong] = fragmentInWords(one); return html`
-      <tr><td>${one.place.node}</td><td>${one.place.device}</td><td class="wide">${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
+      <tr><td>${one.place.node}</td><td>${one.place.device}</td><td>${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
         <td class="num">${one.index !== null && sizeText(fragment_bytes)}</td></tr>`; })}</tbody></table></div>`;
 }
 
 function Copies({ kind, copies, listings, content }) {
   const isObject = kind === 'object';
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Replicas"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th class="wide">Zone</th><th>Role</th><th>${content ? 'Replica of the manifest' : 'Replica'}</th>${!isObject && html`<th class="num">Objects</th>`}<th class="num">Size</th></tr></thead>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Replicas"><table class="plain"><thead><tr><th>Server</th><th>Disk</th><th>Zone</th><th>Role</th><th>${content ? 'Replica of the manifest' : 'Replica'}</th>${!isObject && html`<th class="num">Objects</th>`}<th class="num">Size</th></tr></thead>
     <tbody>${(isObject ? copies : listings).map(one => { const [state, wrong] = inWords(one), has = one.state === 'live'; return html`
-      <tr><td>${one.place.node}</td><td>${one.place.device}</td><td class="wide">${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
+      <tr><td>${one.place.node}</td><td>${one.place.device}</td><td>${one.place.zone}</td><td>${one.place.role.replace(/ \d+$/, '')}</td><td class=${wrong ? 'wrong' : ''}>${state}</td>
         ${!isObject && html`<td class="num">${has && one.objects.toLocaleString()}</td>`}<td class="num">${has && sizeText(content?.size ?? (isObject ? one.size : one.bytes) ?? 0)}</td></tr>`; })}</tbody></table></div>`;
 }
 

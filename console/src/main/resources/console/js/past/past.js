@@ -59,7 +59,7 @@ function Contents({ place }) {
     [html`<a href=${link({ ...place, folder })}><${Icon} name=${icon} />${text}</a>`, '', '', '', ''];
   /** @param {Listing} page */
   const table = ({ folders, objects, next }) => html`
-    <${Table} label="Files at that time" columns=${COLUMNS} rows=${[
+    <${Table} label="Files at that time" stacks columns=${COLUMNS} rows=${[
       ...place.folder ? [folderRow(place.folder.replace(/[^/]*\/?$/, ''), 'back', 'Parent folder')] : [],
       ...folders.map(folder => folderRow(folder, 'folder', shown(lastPart(folder)))),
       ...objects.filter(entry => entry.name !== place.folder).map(entry => fileRow(place, entry))]} />

@@ -17,7 +17,7 @@ import { Quotas, share } from './quotas.js';
  *   accounts: Account[]}} Report
  */
 
-const COLUMNS = [['Account'], ['Buckets', 'num wide'], ['Current objects', 'num wide'], ['Size', 'num'], ['Quota']];
+const COLUMNS = [['Account'], ['Buckets', 'num'], ['Current objects', 'num'], ['Size', 'num'], ['Quota']];
 
 /** @param {Account | {account: string}} one */
 const row = one => [html`<a href=${linkTo('accounts', one.account)}>${accountName(one.account)}</a>`, ...'bytes' in one
@@ -45,7 +45,7 @@ function List({ me }) {
       ${report.count > report.accounts.length && ` Sizes are shown for the ${report.accounts.length} largest.`}</p>
     ${!report.complete && html`<p class="wrong">Some servers did not answer in time, so accounts may be missing.</p>`}
     <div class="controls">${field}</div>
-    <${Table} label="Accounts" columns=${COLUMNS} rows=${found.map(row)} />${rest}`;
+    <${Table} label="Accounts" stacks columns=${COLUMNS} rows=${found.map(row)} />${rest}`;
   return html`<${Head} title="Accounts">Open an account for its quotas and its files.<//>
     <${Loaded} state=${state} what="accounts on all servers">${page}<//>`;
 }

@@ -89,7 +89,7 @@ export function Providers({ me }) {
     <${Section} key=${provider.name} title=${titleOf(provider)}>
       ${now && html`<p><b class=${now.works ? 'good' : 'wrong'}>
         ${now.works ? 'Works: ' : 'Fails: '}</b>${shown(now.detail)}</p>`}
-      <${Table} label=${`Rules of ${provider.name}`} rows=${provider.rules.map(row)}
+      <${Table} label=${`Rules of ${provider.name}`} stacks rows=${provider.rules.map(row)}
         columns=${[['Users with'], ['Become'], ['Groups'], ['Policies']]} />
       ${me.role === 'operator' && html`<${Tools} provider=${provider} />`}<//>`;
   /** @param {[{providers: Provider[]}, {providers: State[], warnings: string[]}]} value */

@@ -41,8 +41,8 @@ function List({ me }) {
       ${me.role === 'reader' && ' As a read-only operator, you cannot change users.'}<//>
     <${Loaded} state=${state} what="users">${() => html`<div class="controls">${field}${me.role !== 'reader'
       && html`<button class="main" onClick=${create}><${Icon} name="plus" />New user</button>`}</div>
-      <${Table} label="Users" rows=${found.map(row)}
-        columns=${[['User'], ['Role'], ['Groups', 'name wide'], ['Created', 'wide soft']]} />${rest}
+      <${Table} label="Users" stacks rows=${found.map(row)}
+        columns=${[['User'], ['Role'], ['Groups'], ['Created', 'soft']]} />${rest}
       ${!users?.length && html`<p class="soft">There are no users yet.</p>`}
       ${me.providers.length > 0 && html`<p class="soft">The users of ${me.providers.map(one => one.name).join(', ')} are
         not in this list: only their identity provider knows them.</p>`}`}<//>`;

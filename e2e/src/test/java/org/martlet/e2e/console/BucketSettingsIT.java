@@ -186,7 +186,7 @@ class BucketSettingsIT extends BucketCase {
     Keyboard acl = unfold("ACL");
     acl.fill("Users who may read", tenant.guest());
     acl.fill("Users who may write", "admin");
-    save(acl);
+    saveDespite(acl, "is no user or group of");
     browser.awaitText("Members of admin");
     assertThat(header("X-Container-Read")).isEqualTo(referrers + "," + tenant.guest());
     assertThat(header("X-Container-Write")).isEqualTo("admin");

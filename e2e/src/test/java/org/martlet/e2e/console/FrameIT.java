@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -12,6 +13,10 @@ import org.openqa.selenium.Keys;
 /// What all pages have around them.
 @Tag("browser")
 class FrameIT extends AdminCase {
+  private static final String OVERFLOWS =
+      "return [...document.querySelectorAll('html, main')]"
+          + ".some(one => one.scrollWidth > one.clientWidth)";
+
   /// [Keyboard] jumps to its controls, and would not notice a trap.
   @Test
   void tabReachesEveryControl() throws IOException {
@@ -59,29 +64,32 @@ class FrameIT extends AdminCase {
             "users/groups/",
             "users/policies/",
             "users/accounts/",
+            "users/providers/",
             "users/audit/",
             "cluster/",
             "cluster/machines/",
             "cluster/rings/",
             "cluster/jobs/",
+            "cluster/mirrors/",
             "cluster/charts/",
             "cluster/where/",
             "cluster/log/");
+    SoftAssertions all = new SoftAssertions();
     for (String place : places) {
       browser.go("about:blank");
       browser.go(url + "#/" + place);
       browser.await("document.querySelector('main h1') && !document.querySelector('.late')");
+      browser.awaitNoText("Asking all servers");
       for (int width : List.of(1440, 360)) {
         browser.size(width, 900);
         for (String theme : List.of("light", "dark")) {
           browser.run("document.documentElement.dataset.theme = arguments[0]", theme);
           browser.picture("page-%02d-%d-%s".formatted(places.indexOf(place), width, theme));
         }
-        assertThat((Long) browser.run("return document.documentElement.scrollWidth"))
-            .as(place)
-            .isLessThanOrEqualTo(width);
+        all.assertThat(browser.run(OVERFLOWS)).as("%s at %d", place, width).isEqualTo(false);
       }
     }
+    all.assertAll();
   }
 
   private List<?> missedByTab() {
