@@ -122,7 +122,7 @@ class MachineStepsIT extends MachinesCase {
     browser.awaitText("begun by " + Machine.USER);
     look("machines-moving");
     keyboard.press("Resume repair");
-    browser.awaitText("The last change is done");
+    browser.awaitNoText("begun by");
     assertThat(disks()).containsExactly("d1", "d2", "d3", "d1");
   }
 

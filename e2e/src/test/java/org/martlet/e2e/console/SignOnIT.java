@@ -185,11 +185,7 @@ class SignOnIT {
             "import('./js/api.js').then(api => api.ticket('/v1/AUTH_test/bob/notes.txt'))");
     assertThat(fetch(url + ticket)).isEqualTo("One night.");
     assertThat(browser.complaints()).isEmpty();
-    browser.press("Share link");
-    browser.awaitText("Only who owns the account");
-    browser.keys(Keys.ESCAPE);
-    upload();
-    browser.awaitText("You may not");
+    assertThat(browser.text()).doesNotContain("Share link", "Upload");
     browser.picture("sign-on-reader");
   }
 
