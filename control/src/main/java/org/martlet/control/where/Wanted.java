@@ -38,10 +38,11 @@ public record Wanted(ObjectPath path, List<String> unknown) {
     Matcher s3 = OF_S3.matcher(text);
     boolean isOfS3 = s3.lookingAt();
     String path = isOfS3 ? text.substring(s3.end()) : pathIn(text, accounts);
-    // No bucket has an empty name, so what stands before two slashes is a bucket and no account.
-    boolean isInBucket = isOfS3 || KEY_WITH_SLASH.matcher(path).lookingAt();
-    ObjectPath literal =
-        parse(text, KEY_WITH_SLASH.matcher(path).lookingAt() ? path.split("/")[0] : path);
+    // No bucket has an empty name, so two slashes follow a bucket, unless the name is an account's.
+    boolean hasSlashedKey =
+        KEY_WITH_SLASH.matcher(path).lookingAt() && (isOfS3 || !accounts.isStored(path));
+    boolean isInBucket = isOfS3 || hasSlashedKey;
+    ObjectPath literal = parse(text, hasSlashedKey ? path.split("/")[0] : path);
     boolean isStored = !isInBucket && accounts.isStored(literal.account());
     if (isStored && (text.startsWith("/") || path.startsWith(".") || exists(literal, names))) {
       return new Wanted(literal, List.of());

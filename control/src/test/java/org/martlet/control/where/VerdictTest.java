@@ -103,7 +103,7 @@ final class VerdictTest {
   @Test
   void nobodyHasItUnlessWhoIsSilentDoes() {
     assertThat(of(copy(place("primary 0", 1), "absent", null, true)).lines())
-        .containsExactly("None of the 1 devices that were asked knows it.");
+        .containsExactly("The only device does not know it.");
     assertThat(
             of(
                     copy(place("primary 0", 1), "absent", null, true),
