@@ -195,7 +195,7 @@ class DiskRemediesIT extends RemedyCase {
     rot(disk.blobs().getFirst());
     machine.restart(AUDITING);
 
-    site.await(OBJECTS_DAMAGED).says("repair restores them");
+    site.await(OBJECTS_DAMAGED).says("repair restores each object that has a sound replica");
     Waiting.await("the repair", () -> where(machine, "large"));
     site.awaitHealth(OBJECTS_DAMAGED);
 
