@@ -19,6 +19,7 @@ import org.martlet.common.http.QueryString;
 import org.martlet.common.http.Request;
 import org.martlet.common.http.Response;
 import org.martlet.common.http.ServerRequest;
+import org.martlet.common.model.RowLimits;
 
 /// The requests under `get/`: one object, or a ZIP of several, for everybody with a ticket for it.
 ///
@@ -54,9 +55,13 @@ record Downloads(
       return audit.refuse(server, 403, "This link is over. Go back to the console.\n");
     }
     Supplier<Headers> signed = () -> signed(request, tokens.get());
-    return isZip
-        ? zip(server, signed, parts.group(2), chosen(request, query))
-        : object(server, signed.get(), parts.group(2), query);
+    if (!isZip) {
+      return object(server, signed.get(), parts.group(2), query);
+    }
+    List<String> names = chosen(request, query);
+    return names.stream().anyMatch(name -> name.length() > RowLimits.MAX_NAME_BYTES)
+        ? audit.refuse(server, 400, "A chosen name is longer than that of any file.\n")
+        : zip(server, signed, parts.group(2), names);
   }
 
   /// Names that are too long for a URL come in a form. Its one field has the query, because browsers

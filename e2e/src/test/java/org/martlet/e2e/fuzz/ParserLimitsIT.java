@@ -125,6 +125,8 @@ class ParserLimitsIT {
     swift.ofSwift().forEach(parser -> parsers.put(parser, proxy));
     parsers.put(swift.ofAdminApi(openApi, dice), proxy);
     swift.ofConsole().forEach(parser -> parsers.put(parser, console));
+    String ticket = console.answer(swift.ticketForZip().bytes());
+    parsers.put(SwiftParsers.ofZipForm(found("(get/[^\"]+)", ticket)), console);
   }
 
   /// @return the id of an open upload

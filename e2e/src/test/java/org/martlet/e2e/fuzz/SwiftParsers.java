@@ -199,6 +199,25 @@ record SwiftParsers(String token) {
     return List.of(console("expiries", names, 616 << 10), console("tickets", ticket, 16 << 10));
   }
 
+  Shot ticketForZip() {
+    return request("POST /api/tickets")
+        .with("X-Martlet-Console", "1")
+        .body("{\"path\":\"" + ACCOUNT + "/plain/\",\"zip\":true}");
+  }
+
+  /// @param url from the response to [#ticketForZip]
+  static RequestParser ofZipForm(String url) {
+    return new RequestParser(
+        "console's form for a ZIP",
+        "Downloads",
+        text -> new Shot("POST /" + url).body(text),
+        "query=only%3Do",
+        200,
+        Stream.of("&", "%26", "%2525", "o", "%26only%3Do")
+            .map(piece -> repeated(2 << 20, "query=only%3Do", piece, ""))
+            .toList());
+  }
+
   private RequestParser console(String action, String example, int size) {
     return new RequestParser(
         "console's " + action,
