@@ -53,7 +53,8 @@ class LightServerIT {
       serve(machine);
       s3.createBucket(create -> create.bucket("first"));
       s3.putObject(put -> put.bucket("first").key("object"), RequestBody.fromString("hello"));
-      assertThat(fromOutsideTheCache(server)).isLessThan(600);
+      // About 60 of them link functions of C, which the cache cannot hold.
+      assertThat(fromOutsideTheCache(server)).isLessThan(650);
 
       machine.paste("MARTLET_JVM_OPTS=-Xlog:class+load:file=" + command + " martlet users list");
       assertThat(fromOutsideTheCache(command)).isLessThan(450);
