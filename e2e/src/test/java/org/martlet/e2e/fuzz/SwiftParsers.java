@@ -207,15 +207,18 @@ record SwiftParsers(String token) {
 
   /// @param url from the response to [#ticketForZip]
   static RequestParser ofZipForm(String url) {
+    Stream<Input> wide =
+        Stream.of("&", "%26", "%2525", "o", "%26only%3Do")
+            .map(piece -> repeated(2 << 20, "query=only%3Do", piece, ""));
+    Stream<Input> longFolders =
+        Stream.of("o", "%25C3%25A4").map(piece -> repeated(8000, "query=only%3D", piece, "/"));
     return new RequestParser(
         "console's form for a ZIP",
         "Downloads",
         text -> new Shot("POST /" + url).body(text),
         "query=only%3Do",
         200,
-        Stream.of("&", "%26", "%2525", "o", "%26only%3Do")
-            .map(piece -> repeated(2 << 20, "query=only%3Do", piece, ""))
-            .toList());
+        Stream.concat(wide, longFolders).toList());
   }
 
   private RequestParser console(String action, String example, int size) {
