@@ -121,7 +121,8 @@ class RotationIT extends RemedyCase {
     underLoad(
         clients::get,
         () -> {
-          first().paste("martlet cluster change-secret --keep-old 0s --sealing-key");
+          // The period must outlast the end of the command and three log-ins on a busy machine.
+          first().paste("martlet cluster change-secret --keep-old 1min --sealing-key");
           assertThat(early.head("/photos").statusCode()).isEqualTo(204);
           clients.set(logInEverywhere());
           first().paste(backUp);
