@@ -83,7 +83,7 @@
     <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- Native access for RocksDB and Netty; small heaps so that two cores can run the suite beside a client. -->
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} ${test.memory} -Djava.awt.headless=true</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --add-exports=java.base/jdk.internal.module=ALL-UNNAMED -Xmx768m -XX:+UseSerialGC -XX:MetaspaceSize=256m ${test.compiler} -Djava.awt.headless=true</test.jvm.flags>
 
     <!-- mvn verify runs the *Test classes without a tag, and one class with a real cluster. The profiles below change
          these properties; where two of them set the same one, the later profile wins. See CONTRIBUTING.md. -->
@@ -102,7 +102,6 @@
     <!-- For modules that all later ones wait for: tests with @Execution(CONCURRENT) use the core that would be idle. -->
     <test.two.threads>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.config.strategy=fixed -Djunit.jupiter.execution.parallel.config.fixed.parallelism=2 -Djunit.jupiter.execution.parallel.config.fixed.max-pool-size=2</test.two.threads>
     <test.parallel/>
-    <test.memory/>
     <!-- Time limits: of one test, and of all tests of a module, for a test that ignores its own. -->
     <test.seconds>300</test.seconds>
     <test.jvm.seconds>1800</test.jvm.seconds>
@@ -822,8 +821,6 @@
         <test.integration>*IT</test.integration>
         <test.seeds/>
         <test.compiler/>
-        <!-- Some suites start and crash hundreds of servers in one JVM, which never gets all their buffers back. -->
-        <test.memory>-XX:MaxDirectMemorySize=2g</test.memory>
         <test.jvm.seconds>7200</test.jvm.seconds>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>

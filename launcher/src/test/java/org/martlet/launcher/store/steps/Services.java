@@ -149,6 +149,8 @@ final class Services {
       awaitJobs(loops);
       return;
     }
+    // The loop of a stopped server would keep that server and its buffers in memory.
+    running.removeIf(Loop::hasEnded);
     running.addAll(loops);
     stage.world.awaitOrTrap(service, () -> loops.stream().noneMatch(Loop::isBusy));
     license();

@@ -50,4 +50,8 @@ public final class Loop implements LoopTimer {
   public synchronized boolean hasBegun() {
     return thread != null;
   }
+
+  public synchronized boolean hasEnded() {
+    return thread != null && !thread.isAlive();
+  }
 }
