@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.martlet.e2e.upgrade.User.must;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.martlet.common.runtime.Waiting;
 import org.martlet.e2e.machine.Machine;
 
-/// A tenant that writes, overwrites and deletes objects without a pause. It reads and lists each
-/// change at once, through another proxy. No request may fail.
+/// A tenant that writes, overwrites and deletes objects. It reads and lists each change at once,
+/// through another proxy. No request may fail.
+///
+/// It works without a pause after each change of its machines, and while its progress is awaited.
+/// Otherwise it rests between rounds, or it would take most of the processors from the upgrade.
 ///
 /// - Threads: one of its own. The lock is held for a round, and guards all fields that change.
 final class Load implements AutoCloseable {
@@ -25,6 +30,8 @@ final class Load implements AutoCloseable {
 
   /// So many rounds write through each of three proxies with both APIs and both sizes.
   private static final int ALL_KINDS = 12;
+
+  private static final Duration REST = Duration.ofSeconds(1);
 
   private final Logins logins;
   private final String user;
@@ -37,6 +44,7 @@ final class Load implements AutoCloseable {
   private final FutureTask<Void> work = new FutureTask<>(this::work);
   private List<User> proxies = List.of();
   private int phase;
+  private int lastHurriedRound;
   private volatile boolean isOver;
 
   private Load(Logins logins, String user, String bucket) {
@@ -61,7 +69,19 @@ final class Load implements AutoCloseable {
       proxies.forEach(User::close);
       proxies = next;
       phase++;
+      hurry();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Sends every kind of request once more without a rest, and returns the last of these rounds.
+  private int hurry() {
+    lock.lock();
+    try {
+      lastHurriedRound = rounds.get() + ALL_KINDS;
       resumed.signal();
+      return lastHurriedRound;
     } finally {
       lock.unlock();
     }
@@ -74,7 +94,7 @@ final class Load implements AutoCloseable {
 
   /// Waits until every kind of request was sent once more, and throws the failure of any so far.
   void awaitProgress() throws Exception {
-    int goal = rounds.get() + ALL_KINDS;
+    int goal = hurry();
     Waiting.await("the load on " + bucket, () -> work.isDone() || rounds.get() > goal);
     if (work.isDone()) {
       work.get();
@@ -87,7 +107,9 @@ final class Load implements AutoCloseable {
       try {
         if (!proxies.isEmpty()) {
           round(rounds.get());
-          rounds.incrementAndGet();
+          if (rounds.incrementAndGet() > lastHurriedRound) {
+            resumed.await(REST.toMillis(), TimeUnit.MILLISECONDS);
+          }
         } else if (!isOver) {
           resumed.await();
         }
