@@ -266,7 +266,7 @@ class PartScanIT extends ScanCase {
       abort();
     } else {
       abort();
-      respond("HEAD .*/.ledgers/uploads/.*", 404);
+      respondWithoutRecord("HEAD .*/.ledgers/uploads/.*");
       noteTheEndOfTheRecord();
       wire = request -> Optional.empty();
       assertThat(ledgers().look(mark())).isInstanceOf(Ledger.Open.class);

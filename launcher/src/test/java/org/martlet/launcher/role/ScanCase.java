@@ -51,7 +51,9 @@ import org.martlet.common.model.ObjectPath;
 import org.martlet.common.peer.Budget;
 import org.martlet.common.peer.CallEnvironment;
 import org.martlet.common.peer.ReplicaFault;
+import org.martlet.common.protocol.BackendHeaders;
 import org.martlet.common.protocol.DeviceCommand;
+import org.martlet.common.protocol.ShownState;
 import org.martlet.common.protocol.Transfer;
 import org.martlet.common.protocol.VersionId;
 import org.martlet.common.protocol.Versioning;
@@ -131,6 +133,12 @@ abstract class ScanCase extends CopyCase {
 
   void respond(String regex, int status) {
     wire = request -> Optional.of(Response.empty(status)).filter(any -> request.matches(regex));
+  }
+
+  /// Responds as a device that has no record of the object.
+  void respondWithoutRecord(String regex) {
+    Headers blank = Headers.of(BackendHeaders.STATE, ShownState.NO_RECORD);
+    wire = request -> Optional.of(Response.empty(404, blank)).filter(any -> request.matches(regex));
   }
 
   void onceBefore(String regex, Runnable action) {
