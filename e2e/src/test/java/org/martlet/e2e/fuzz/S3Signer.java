@@ -82,7 +82,8 @@ final class S3Signer {
       Form form,
       byte[] content) {
     TreeMap<String, String> signed = new TreeMap<>(Map.of("host", "localhost", "x-amz-date", time));
-    signed.put("x-amz-content-sha256", form.name(content));
+    String payload = form.name(content);
+    signed.put("x-amz-content-sha256", payload);
     if (form.isFramed()) {
       signed.put("x-amz-decoded-content-length", Integer.toString(content.length));
     }
@@ -100,7 +101,7 @@ final class S3Signer {
           }
         });
     String names = String.join(";", signed.keySet());
-    String signature = signature(method, path, query(query), signed, form.name(content));
+    String signature = signature(method, path, query(query), signed, payload);
     signed.remove("host");
     signed.forEach(shot::with);
     shot.with(
