@@ -166,7 +166,10 @@ class VectorKernelsIT {
     Files.move(work.resolve(disk), work.resolve("lost-" + disk));
     Files.createDirectory(work.resolve(disk));
     String online = "device=\"%s\",state=\"online\"".formatted(disk);
-    Waiting.await(disk + " to be offline", () -> sum("martlet_object_device_state", online) == 0);
+    // A disk has no samples for a moment while the server registers it anew.
+    Waiting.await(
+        disk + " to be offline",
+        () -> samples("martlet_object_device_state", online).equals(List.of(0L)));
   }
 
   private void readAll() throws Exception {
@@ -184,13 +187,18 @@ class VectorKernelsIT {
 
   /// Adds up the samples of a metric whose labels contain that text. There must be one.
   private static long sum(String metric, String label) throws IOException {
+    return samples(metric, label).stream()
+        .reduce(Long::sum)
+        .orElseThrow(() -> new AssertionError("no sample of " + metric));
+  }
+
+  private static List<Long> samples(String metric, String label) throws IOException {
     try (InputStream page = URI.create(METRICS).toURL().openStream()) {
       return new String(page.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .filter(line -> line.startsWith(metric + "{") && line.contains(label))
-          .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-          .reduce(Long::sum)
-          .orElseThrow(() -> new AssertionError("no sample of " + metric));
+          .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+          .toList();
     }
   }
 }
